@@ -49,7 +49,7 @@ final class ProjectLibraries {
       return Optional.empty();
     }
     try (LibraryContext context = context(project, options, whole)) {
-      return Optional.of(Libraries.run(context, wishes)).filter(it -> !it.reports().isEmpty());
+      return Optional.of(Libraries.run(context, wishes, wanted && options.writesSuites())).filter(it -> !it.reports().isEmpty());
     }
   }
 
@@ -61,7 +61,7 @@ final class ProjectLibraries {
             .isEmpty();
   }
 
-  /** The C files of the project, and those that the user links them with. */
+  /** The files of the project, and those that the user links them with. */
   private static Map<Path, ModuleSource> linkable(CProject project) {
     Map<Path, ModuleSource> all = new LinkedHashMap<>();
     project.all.stream()
@@ -72,7 +72,6 @@ final class ProjectLibraries {
           .namedOthers()
           .forEach(it -> all.putIfAbsent(it, new ModuleSource("", it, each.validFlags())));
     }
-    all.keySet().removeIf(it -> Language.of(it) != Language.C);
     return all;
   }
 

@@ -1,5 +1,6 @@
 package org.farkas.app.run;
 
+import org.farkas.source.language.Language;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,11 @@ public record StoredLibrary(String unit, SuiteRecord record, Header header) {
 
   public SuiteBuild build() {
     return header.librarySuite();
+  }
+
+  /** That of its first source. */
+  public Language language() {
+    return header.sources().stream().map(Path::of).map(Language::of).findFirst().orElse(Language.C);
   }
 
   /** The file with its tests, from the output folder. */

@@ -1,5 +1,8 @@
 package org.farkas.frontend.clang;
 
+import java.util.function.Function;
+import org.farkas.source.language.Language;
+import org.farkas.frontend.clang.ast.QueryCache;
 import static org.bytedeco.llvm.global.clang.CXCursor_EnumDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
@@ -61,19 +64,26 @@ public record HeaderDeclarations(
         .collect(Collectors.joining());
   }
 
-  @SuppressWarnings("LockOnNonEnclosingClassLiteral") // that lock lets one file be read at a time
   public static HeaderDeclarations read(Path file, List<String> flags) throws IOException {
+    return parsed(file, Language.C, flags, HeaderDeclarations::of);
+  }
+
+  /** Lets a function read a file, which may have errors. */
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral") // that lock lets one file be read at a time
+  public static <T> T parsed(
+      Path file, Language language, List<String> flags, Function<TranslationUnit, T> reader)
+      throws IOException {
     List<String> arguments = new ArrayList<>(flags);
     arguments.addAll(
         List.of("-resource-dir", ClangTools.unpacked().resourceDirectory().toString()));
-    arguments.addAll(List.of("-Wno-everything", "-ferror-limit=0", "-x", "c"));
+    arguments.addAll(List.of("-Wno-everything", "-ferror-limit=0", "-x", language == Language.C ? "c" : "c++"));
     ClangTools.loadLibraries();
     synchronized (SourceReader.class) {
       return LargeStack.call(
           () -> {
             try (PointerScope _ = new PointerScope();
                 TranslationUnit unit = TranslationUnit.parse(file, arguments)) {
-              return of(unit);
+              return QueryCache.during(() -> reader.apply(unit));
             }
           });
     }

@@ -207,7 +207,6 @@ public record MeasuredSource(
             ? DecisionFinder.ofCpp(original, text, request.marks())
             : new DecisionFinder(original, text, request.marks(), false);
     MutantFinder mutants = new MutantFinder(original, text, request.findsMutants());
-    finder.observe(mutants::look);
     List<Definition> functions = new ArrayList<>();
     List<AstNode> all = cpp ? new CppDeclarations(unit).definitions() : definitions(unit);
     List<AstNode> measured = new ArrayList<>();
@@ -218,6 +217,9 @@ public record MeasuredSource(
             cpp ? CppNames.qualified(node.cursor()) : DeclarationDescriber.irName(node);
         String name = cpp ? qualified + " " + functions.size() : qualified;
         functions.add(new Definition(name, qualified, where));
+        // Several objects have an inline function of a header, and the linker takes any of them.
+        boolean mutates = !cpp || Path.of(where.file()).equals(request.file());
+        finder.observe(mutates ? mutants::look : _ -> {});
         finder.function(name, node);
         mutants.function(name, node);
         measured.add(node);

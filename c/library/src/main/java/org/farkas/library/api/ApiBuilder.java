@@ -1,5 +1,8 @@
 package org.farkas.library.api;
 
+import org.farkas.frontend.clang.api.CppInterface;
+import java.util.Map;
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,9 +32,9 @@ final class ApiBuilder {
   private final SequencedMap<String, FakeFunction> fakes = new LinkedHashMap<>();
   private final List<String> callbacks = new ArrayList<>();
 
-  ApiBuilder(LibraryApi.Request request) {
+  ApiBuilder(LibraryApi.Request request, Map<String, CppInterface.Type> classes) {
     this.request = request;
-    this.types = new PoolTypes(request.functions(), request.examples().members);
+    this.types = new PoolTypes(request.functions(), request.examples().members, classes);
     this.values = new NamedValues(request.headers(), request.examples());
   }
 
@@ -76,7 +79,29 @@ final class ApiBuilder {
       addStep("farkas_set_reading", Purpose.FEED, parameter("value", CType.Int.INT));
     }
     return new LibraryApi(
-        operations, types.all, List.copyOf(fakes.values()), callbacks, request.headers());
+        operations, types.all, List.copyOf(fakes.values()), callbacks, request.headers(), Optional.empty());
+  }
+
+  LibraryApi build(CppInterface cpp) {
+    for (CppInterface.Call call : cpp.calls()) {
+      int first = call.isMethod() ? 0 : 1;
+      operations.add(
+          new ApiOperation(
+              call.name(),
+              call.kind() == CppInterface.Kind.RELEASE ? Purpose.FREE : Purpose.CALL,
+              withChoices(
+                  LengthPairs.of(
+                      call.parameters().stream()
+                          .map(it -> parameter(it.name(), it.type()).of(it))
+                          .toList(),
+                      false),
+                  "",
+                  i -> List.of(call.simpleName() + ":" + (first + i))),
+              result(call.result().type()).of(call.result()),
+              Optional.of(call)));
+    }
+    return new LibraryApi(
+        operations, types.all, List.of(), List.of(), request.headers(), Optional.of(cpp));
   }
 
   private void addStep(String name, Purpose purpose, ApiParameter... parameters) {
@@ -283,6 +308,6 @@ final class ApiBuilder {
 
   private ApiParameter with(String name, CType declared, Role role, CType pointee) {
     return new ApiParameter(
-        name, declared, role, types.indexOf(pointee), -1, Domain.OPEN, List.of());
+        name, declared, role, types.indexOf(pointee), -1, Domain.OPEN, List.of(), Optional.empty());
   }
 }

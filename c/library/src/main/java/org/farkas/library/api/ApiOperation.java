@@ -1,5 +1,8 @@
 package org.farkas.library.api;
 
+import org.farkas.frontend.clang.api.CppInterface;
+import java.util.Optional;
+import org.farkas.testcase.scenario.Scenario;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -7,10 +10,11 @@ import org.jspecify.annotations.NullMarked;
  * One kind of step of a test.
  *
  * @param name of the function, or of the type that it makes
+ * @param cpp how C++ writes it; empty in a C library
  */
 @NullMarked
 public record ApiOperation(
-    String name, Purpose purpose, List<ApiParameter> parameters, ApiParameter result) {
+    String name, Purpose purpose, List<ApiParameter> parameters, ApiParameter result, Optional<CppInterface.Call> cpp) {
   /** As in {@code model.h}, where it also stands for the result. */
   public static final int MAX_PARAMETERS = 28;
 
@@ -27,6 +31,21 @@ public record ApiOperation(
     FEED,
     FAIL_ALLOCATION,
     FAIL_CALLBACK
+  }
+
+  ApiOperation(String name, Purpose purpose, List<ApiParameter> parameters, ApiParameter result) {
+    this(name, purpose, parameters, result, Optional.empty());
+  }
+
+  /** See {@link Scenario.Operation#overload}. */
+  public String overload() {
+    return cpp.map(CppInterface.Call::overload).orElse("");
+  }
+
+  /** Whether it runs a function of the library, which then needs tests. */
+  public boolean isTested() {
+    return purpose == Purpose.CALL
+        && cpp.map(it -> it.kind() == CppInterface.Kind.FUNCTION).orElse(true);
   }
 
   public boolean isStructure() {

@@ -1,5 +1,7 @@
 package org.farkas.library.api;
 
+import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.frontend.clang.api.CppInterface.Passing;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.source.CType;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * @param type the index of the {@link PoolType} that it points to
  * @param partner the position of its length, or of the buffer whose length it is; -1 if none
  * @param choices named or likely numbers; for a callback, the functions with their indexes
+ * @param cpp how C++ passes it; empty in a C library
  */
 @NullMarked
 public record ApiParameter(
@@ -20,7 +23,8 @@ public record ApiParameter(
     int type,
     int partner,
     Domain domain,
-    List<CType.EnumConstant> choices) {
+    List<CType.EnumConstant> choices,
+    Optional<CppInterface.Value> cpp) {
 
   /** What a test passes. The order is that of {@code model.h}. */
   public enum Role {
@@ -74,8 +78,31 @@ public record ApiParameter(
         && it.pointeeConst();
   }
 
+  /** Whether a result is an object of its own. */
   public boolean isByValue() {
-    return declared instanceof CType.Record;
+    return declared instanceof CType.Record || passes(Passing.COPY) || passes(Passing.CONSTRUCTION);
+  }
+
+  public boolean isReference() {
+    return passes(Passing.REFERENCE);
+  }
+
+  /** Whether a test writes it in the call, as a string or a list. */
+  public boolean isLiteral() {
+    return passes(Passing.STRING) || passes(Passing.ELEMENTS);
+  }
+
+  public boolean mayBeNull() {
+    return declared instanceof CType.Pointer
+        && (cpp.isEmpty() || passes(Passing.PLAIN) || passes(Passing.POINTER));
+  }
+
+  public boolean passes(Passing how) {
+    return cpp.filter(it -> it.passing() == how).isPresent();
+  }
+
+  ApiParameter of(CppInterface.Value value) {
+    return new ApiParameter(name, declared, role, type, partner, domain, choices, Optional.of(value));
   }
 
   /** As in {@code int a[4]}; 0 if the declaration does not say. */
@@ -84,10 +111,10 @@ public record ApiParameter(
   }
 
   ApiParameter pairedWith(int position, Role other) {
-    return new ApiParameter(name, declared, other, type, position, domain, choices);
+    return new ApiParameter(name, declared, other, type, position, domain, choices, cpp);
   }
 
   ApiParameter choosing(Domain other, List<CType.EnumConstant> values) {
-    return new ApiParameter(name, declared, role, type, partner, other, values);
+    return new ApiParameter(name, declared, role, type, partner, other, values, cpp);
   }
 }

@@ -26,6 +26,8 @@ final class LengthPairs {
       ApiParameter each = all.get(i);
       if (each.role() == Role.DATA
           && all.get(i - 1).role() == Role.DATA
+          && each.mayBeNull()
+          && all.get(i - 1).mayBeNull()
           && each.type() == all.get(i - 1).type()
           && each.isConstant() == all.get(i - 1).isConstant()
           && END.matcher(each.name()).matches()) {
@@ -105,6 +107,7 @@ final class LengthPairs {
         ApiParameter number = all.get(length);
         if (Set.of(Role.DATA, Role.ANY, Role.CELL, Role.OBJECT).contains(buffer.role())
             && buffer.partner() < 0
+            && (buffer.cpp().isEmpty() || buffer.mayBeNull())
             && !isLength(buffer)
             && isLength(number)
             && belong.test(at, length)) {

@@ -1,5 +1,10 @@
 package org.farkas.library.api;
 
+import org.farkas.frontend.clang.api.CppInterface;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.farkas.testcase.scenario.Scenario;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,7 +29,8 @@ public record LibraryApi(
     List<PoolType> types,
     List<FakeFunction> fakes,
     List<String> callbacks,
-    HeaderDeclarations headers) {
+    HeaderDeclarations headers,
+ Optional<CppInterface> cpp) {
 
   /**
    * What an interface is made from.
@@ -42,7 +48,33 @@ public record LibraryApi(
       boolean failsAllocations) {}
 
   public static LibraryApi of(Request request) {
-    return new ApiBuilder(request).build();
+    return new ApiBuilder(request, Map.of()).build();
+  }
+
+  /** The operations of a C++ library, in the order of its calls. */
+  public static LibraryApi of(CppInterface cpp, UsageExamples examples) {
+    HeaderDeclarations names =
+        new HeaderDeclarations(
+            List.of(), cpp.constants(), new LinkedHashMap<>(), Map.of(), cpp.names(), Optional.empty());
+    return new ApiBuilder(
+            new Request(List.of(), List.of(), List.of(), List.of(), names, examples, false),
+            cpp.classes())
+        .build(cpp);
+  }
+
+  public Optional<ApiOperation> operation(Scenario.Operation step) {
+    return operations.stream()
+        .filter(it -> it.name().equals(step.name()) && it.overload().equals(step.overload()))
+        .findFirst();
+  }
+
+  /** The indexes of the classes that a class converts to. */
+  public List<Integer> basesOf(PoolType type) {
+    List<String> names = type.cpp().map(CppInterface.Type::bases).orElse(List.of());
+    return IntStream.range(0, names.isEmpty() ? 0 : types.size())
+        .filter(i -> types.get(i).type() instanceof CType.Record it && names.contains(it.spelling()))
+        .boxed()
+        .toList();
   }
 
   public Optional<ApiOperation> operation(String name) {

@@ -1,5 +1,7 @@
 package org.farkas.library.api;
 
+import org.farkas.frontend.clang.api.CppInterface;
+import java.util.Optional;
 import java.util.List;
 import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
@@ -9,9 +11,17 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param isState whether only the library's functions may fill it
  * @param fields the members that tests check, with their paths as names
+ * @param cpp present for a class
  */
 @NullMarked
-public record PoolType(CType type, boolean isState, List<CType.Field> fields) {
+public record PoolType(CType type, boolean isState, List<CType.Field> fields, Optional<CppInterface.Type> cpp) {
+  PoolType(CType type, boolean isState, List<CType.Field> fields) {
+ this(type, isState, fields, Optional.empty());
+}
+
+/** Whether tests check its contents as a text. */
+public boolean isShown() { return cpp.filter(it -> !it.text().isEmpty()).isPresent(); }
+
   public boolean isData() {
     return !(type instanceof CType.Record);
   }

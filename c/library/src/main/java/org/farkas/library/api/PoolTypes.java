@@ -1,5 +1,7 @@
 package org.farkas.library.api;
 
+import org.farkas.frontend.clang.api.CppInterface;
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,8 +30,10 @@ final class PoolTypes {
   private final List<FunctionInfo> functions;
 
   private final Set<String> usedMembers;
+  private final Map<String, CppInterface.Type> classes;
 
-  PoolTypes(List<FunctionInfo> functions, Set<String> usedMembers) {
+  PoolTypes(List<FunctionInfo> functions, Set<String> usedMembers, Map<String, CppInterface.Type> classes) {
+ this.classes = classes;
     this.usedMembers = usedMembers;
     this.functions = functions;
     // model.h knows the first three.
@@ -109,6 +113,13 @@ final class PoolTypes {
   }
 
   private PoolType describe(CType.Record type) {
+    if (classes.containsKey(type.spelling())) {
+      return new PoolType(
+          type,
+          true,
+          type.fields().stream().limit(MAX_FIELDS).toList(),
+          Optional.of(classes.get(type.spelling())));
+    }
     List<CType.Field> members = members(type, "", 0).toList();
     long callbacks =
         members.stream()

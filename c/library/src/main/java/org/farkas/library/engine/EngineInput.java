@@ -1,5 +1,6 @@
 package org.farkas.library.engine;
 
+import org.farkas.frontend.clang.api.CppInterface;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,7 @@ final class EngineInput {
   private EngineInput(LibraryApi api) {
     this.api = api;
     IntStream.range(0, api.operations().size())
-        .forEach(i -> indexes.putIfAbsent(api.operations().get(i).name(), i));
+        .forEach(i -> indexes.putIfAbsent(api.operations().get(i).name() + api.operations().get(i).overload(), i));
   }
 
   static byte[] of(LibraryApi api, LibrarySearch.Request request) {
@@ -67,10 +68,15 @@ final class EngineInput {
           input.numbers(
               it.purpose().ordinal(),
               flag(
-                  it.purpose() == ApiOperation.Purpose.CALL && request.needsTest().test(it.name())),
+                  it.isTested() && request.needsTest().test(it.name())),
               it.parameters().size());
-          it.parameters().forEach(input::parameter);
-          input.parameter(it.result());
+          it.parameters()
+              .forEach(
+                  each ->
+                      input.parameter(
+                          each,
+                          each.declared() instanceof CType.Pointer ? !each.mayBeNull() : each.role() == Role.OBJECT));
+          input.parameter(it.result(), it.result().role() == Role.OBJECT && it.result().isByValue());
         });
     input.list(request.words(), input::text);
     input.list(request.samples(), input::text);
@@ -109,7 +115,10 @@ final class EngineInput {
         flag(type.isData()),
         flag(type.isText()),
         flag(type.type() instanceof CType.Floating),
-        flag(type.isState()));
+        flag(type.isState()),
+ flag(type.cpp().isPresent()),
+ flag(type.isShown()),
+ flag(type.cpp().filter(CppInterface.Type::polymorphic).isPresent()));
     list(
         type.fields(),
         field -> {
@@ -126,9 +135,10 @@ final class EngineInput {
               field.type().sizeBytes(),
               flag(ApiParameter.integer(field.type()).filter(CType.Int::signed).isPresent()));
         });
+    list(api.basesOf(type), it -> numbers(it));
   }
 
-  private void parameter(ApiParameter it) {
+  private void parameter(ApiParameter it, boolean byValue) {
     numbers(
         it.role().ordinal(),
         it.type(),
@@ -136,7 +146,9 @@ final class EngineInput {
         it.integer().map(CType.Int::widthBits).orElse(Long.SIZE),
         flag(it.integer().filter(CType.Int::signed).isPresent()),
         flag(it.isConstant()),
-        flag(it.isByValue() && it.role() == Role.OBJECT),
+        flag(byValue),
+ flag(it.isReference()),
+ flag(it.passes(CppInterface.Passing.MOVE)),
         it.role() == Role.OBJECT || it.role() == Role.VARIABLE
             ? flag(it.role() == Role.OBJECT && it.pointee() instanceof CType.Pointer)
             : it.elements(),
@@ -145,7 +157,7 @@ final class EngineInput {
   }
 
   private List<Scenario.Operation> known(Scenario seed) {
-    return seed.operations().stream().filter(it -> indexes.containsKey(it.name())).toList();
+    return seed.operations().stream().filter(it -> indexes.containsKey(it.name() + it.overload())).toList();
   }
 
   private void seeds(List<Scenario> all) {
@@ -162,7 +174,7 @@ final class EngineInput {
     Map<String, List<Integer>> made = new HashMap<>();
     int position = 0;
     for (Scenario.Operation step : known(seed)) {
-      int index = indexes.getOrDefault(step.name(), 0);
+      int index = indexes.getOrDefault(step.name() + step.overload(), 0);
       List<ApiParameter> parameters = api.operations().get(index).parameters();
       numbers(index, step.times());
       for (int k = 0; k < parameters.size(); k++) {
@@ -209,11 +221,11 @@ final class EngineInput {
           when role == Role.REAL && it.text().matches("-?\\d+(\\.\\d+(E-?\\d+)?)?") ->
           plain(Mode.VALUE, Double.doubleToLongBits(Double.parseDouble(it.text())), "");
       case ScenarioValue.Null _
-          when parameter.declared() instanceof CType.Pointer && role != Role.END ->
+          when parameter.mayBeNull() && role != Role.END ->
           plain(Mode.NULL, 0, "");
       case ScenarioValue.Members _
           when role == Role.VARIABLE
-              || (role == Role.OBJECT && api.sizeOf(api.types().get(parameter.type())) > 0) ->
+              || (role == Role.OBJECT && api.cpp().isEmpty() && api.sizeOf(api.types().get(parameter.type())) > 0) ->
           plain(Mode.VALUE, 0, "");
       case ScenarioValue.Callback it
           when parameter.choices().stream().anyMatch(each -> each.name().equals(it.function())) ->

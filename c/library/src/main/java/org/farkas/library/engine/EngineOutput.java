@@ -1,5 +1,6 @@
 package org.farkas.library.engine;
 
+import org.farkas.frontend.clang.api.CppInterface;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +36,7 @@ final class EngineOutput {
   private static final int FIRST_ARGUMENT = 3;
   private static final Pattern RESERVED =
       Pattern.compile(
-          "i|errno|bool|char|int|long|short|float|double|void|enum|struct|union|case|default|auto|const|static|register|signed|unsigned|switch|return|break|if|do|for|while|unix|linux|(farkas|expect|fake|stub|test)_.*");
+          "i|errno|bool|char|int|long|short|float|double|void|enum|struct|union|case|default|auto|const|static|register|signed|unsigned|switch|return|break|if|do|for|while|unix|linux|std|class|new|delete|this|template|operator|namespace|public|private|friend|using|try|catch|throw|and|or|not|xor|true|false|export|virtual|explicit|inline|extern|typename|concept|requires|(farkas|expect|fake|stub|test)_.*");
 
   private final LibraryApi api;
   private final SequencedMap<String, ScenarioValue> objects = new LinkedHashMap<>();
@@ -48,6 +49,9 @@ final class EngineOutput {
   /** The places whose results need variables. */
   private final Set<Integer> used = new HashSet<>();
 
+  /** The steps that end with an exception. */
+  private final Set<Integer> thrown = new HashSet<>();
+
   private EngineOutput(LibraryApi api, JsonNode line) {
     this.api = api;
     line.path("steps")
@@ -58,6 +62,9 @@ final class EngineOutput {
     for (JsonNode check : line.path("checks")) {
       if (kind(check) == LibraryTest.Kind.SAME) {
         used.add(check.path(5).asInt());
+      }
+      if (kind(check) == LibraryTest.Kind.THROWS) {
+        thrown.add(check.path(1).asInt());
       }
       if (check.path(3).asInt() != WHOLE
           || kind(check) == LibraryTest.Kind.BYTES
@@ -110,14 +117,21 @@ final class EngineOutput {
                   place(id, k)));
     }
     int result = place(id, ApiOperation.MAX_PARAMETERS);
+    ApiParameter made = operation.result();
+    boolean constructs = operation.isStructure() || made.passes(CppInterface.Passing.CONSTRUCTION);
+    // An object of a class must live until the end of the test.
+    boolean isKept =
+        !thrown.contains(id)
+            && (constructs || (made.cpp().isPresent() && made.isByValue() && !api.types().get(made.type()).isShown()));
     return new Scenario.Operation(
-        operation.isStructure() ? Scenario.Form.CONSTRUCT : Scenario.Form.CALL,
+        constructs ? Scenario.Form.CONSTRUCT : Scenario.Form.CALL,
         operation.name(),
         arguments,
-        used.contains(result) || operation.isStructure()
+        used.contains(result) || isKept
             ? Optional.of(name(result, operation.result()))
             : Optional.empty(),
-        step.path(2).asInt());
+        step.path(2).asInt(),
+ operation.overload());
   }
 
   private ScenarioValue argument(
@@ -157,7 +171,7 @@ final class EngineOutput {
               boolean narrow = width == 1;
               ScenarioValue data =
                   narrow ? new ScenarioValue.Text(LibraryTest.contents(bytes), value) : bytes;
-              yield narrow && parameter.isConstant() && value == 0 && !hasEnd
+              yield parameter.isLiteral() || (narrow && parameter.isConstant() && value == 0 && !hasEnd)
                   ? data
                   : object(place, parameter, data);
             }
@@ -199,6 +213,10 @@ final class EngineOutput {
           type.isData()
               ? (type.isText() ? "text" : "data")
               : api.declare(type.type(), "")
+                  .replaceFirst("^[^<]*\\(.*|^std::function<.*", "callback")
+                  .replaceFirst("<.*", "")
+                  .replaceFirst(".*::", "")
+                  .replaceAll("([A-Z])([A-Z][a-z])", "$1_$2")
                   .replaceAll("([a-z])([A-Z])", "$1_$2")
                   .toLowerCase(Locale.ROOT)
                   .replaceFirst("(_(.|struct|type|\\d+)?)+$", "")
@@ -242,9 +260,16 @@ final class EngineOutput {
           case SAME -> names.getOrDefault((int) value, "");
           case ITEM -> Long.toString(value);
           case CHECKSUM, DEVICE -> "0x%08x".formatted(value);
-          case NULL, NOT_NULL, TEXT, BYTES, CALLS ->
+          case NULL, NOT_NULL, TEXT, BYTES, CALLS, THROWS ->
               LibraryTest.contents(new ScenarioValue.Bytes(check.path(7).asText(), 0));
         };
+    if (kind(check) == LibraryTest.Kind.THROWS) {
+      String type = value < 0 ? "" : api.cpp().orElseThrow().exceptions().get((int) value - 1);
+      // The messages of the standard library differ between its versions.
+      boolean isOwn = !type.startsWith("std::") || !expected.matches("(?s)\\w*|[\\w:]*::.*");
+      return new LibraryTest.Expectation(
+          check.path(0).asInt(), "", type, kind(check), isOwn ? expected : "", 0);
+    }
     return new LibraryTest.Expectation(
         check.path(0).asInt(),
         names.getOrDefault(place(id, part), ""),

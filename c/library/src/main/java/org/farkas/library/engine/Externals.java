@@ -1,5 +1,6 @@
 package org.farkas.library.engine;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -36,6 +37,18 @@ public final class Externals {
               // What compilers and the instrumentation call.
               "__(asan|ubsan|sanitizer|farkas|start|stop|atomic|cpu|stack_chk)_\\w+|__[a-z]+[sdtx][ifc]\\d?",
               "_GLOBAL_OFFSET_TABLE_|__tls_get_addr|farkas_\\w+"));
+
+  private static final String HEAP =
+      "malloc|calloc|realloc|free|strdup|aligned_alloc|posix_memalign";
+
+  /** The standard library without files, clocks and chance; threads; and what compilers call. */
+  private static final Pattern HARMLESS_IN_CPP =
+      Pattern.compile(
+          "(?!.*(filebuf|fstream|basic_file|filesystem|random_device|clock3now|futex|3w?cin$|6global|detach))"
+              + "_Z(T[VIST]|GV|Thn\\d+_|Tv\\w+?_)?(NK?R?)?(S[tasiod]|9__gnu_cxx|10__cxxabiv1).*"
+              + "|_ZT[IS]P?K?[a-z]|_Z(n[wa]m|d[la]Pv).*|__(cxa|gxx)_\\w+|_Unwind_\\w+|__dynamic_cast|__dso_handle"
+              + "|__libc_single_threaded|__once_proxy|nanosleep"
+              + "|pthread_(create|join|self|equal|mutex(attr)?_(init|destroy|settype|(try|un)?lock)|cond_(wait|signal|broadcast))");
 
   /** By the ending of the stub's name in {@code system.c}, or among the fakes. */
   private static final Map<String, String> STUBS =
@@ -76,6 +89,17 @@ public final class Externals {
             .map(it -> "farkas_system_" + it.getKey())
             .findFirst()
             .orElse(UNEXPECTED);
+  }
+
+  /** What the search of a C++ library calls in place of the functions that it lacks. */
+  public static Map<String, String> ofCpp(List<LibraryObject> objects) {
+    Map<String, String> all = new TreeMap<>();
+    objects.stream()
+        .flatMap(it -> it.symbols().needed().stream())
+        .filter(it -> objects.stream().noneMatch(each -> each.symbols().defined().contains(it)))
+        .filter(it -> !isHarmless(it) && !HARMLESS_IN_CPP.matcher(it).matches())
+        .forEach(it -> all.put(it, it.matches(HEAP) ? "farkas_heap_" + it : "farkas_unexpected"));
+    return all;
   }
 
   /** Lines that make a file call other functions. Unlike macros, they rename nothing else. */

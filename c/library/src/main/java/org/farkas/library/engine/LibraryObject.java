@@ -1,5 +1,9 @@
 package org.farkas.library.engine;
 
+import org.farkas.source.language.Language;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,6 +65,21 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
           "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
           OtherFile.RENAMES_MAIN);
 
+  /** The search resets the variables by their sections. */
+  static final List<String> OF_CPP =
+      Stream.concat(OF_LIBRARY.stream(), Stream.of("-fdata-sections", "-ferror-limit=0", "-x", "c++"))
+          .toList();
+
+  private static final String C_SWITCH =
+      "extern _Bool __farkas_switch_on(int);\n#define %s(k) __farkas_switch_on(%d + k)\n";
+
+  private static final String CPP_SWITCH =
+      MutatedText.ALLOW_NARROWING
+          + """
+          extern "C" bool __farkas_switch_on(int) noexcept;
+          #define %s(k) (!__builtin_is_constant_evaluated() && __farkas_switch_on(%d + k))
+          """;
+
   private static final List<String> OF_MUTANTS =
       List.of(
           "-fno-sanitize=undefined",
@@ -68,9 +87,8 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
           "-asan-instrument-reads=0",
           "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
           "-g0",
+          "-fdata-sections",
           "-ferror-limit=0",
-          "-Ulinux",
-          "-Uunix",
           OtherFile.RENAMES_MAIN);
 
   /**
@@ -80,28 +98,49 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
 
   /** The decisions of a file. Its slots follow those of the files before it. */
   public record Marked(DecisionModel model, HitMarks marks, int firstSlot) {
+    public int endSlot() {
+      return firstSlot + marks.slots();
+    }
+
+    /** Gives the name by which a caller knows a function of the model. */
+    public UnaryOperator<String> qualifiedNames() {
+      Map<String, String> names = new HashMap<>();
+      model.functions().forEach(it -> names.put(it.name(), it.qualifiedName()));
+      return it -> names.getOrDefault(it, it);
+    }
+
+    String text(MeasuredSource source) {
+      return marks.stepDeclarations(firstSlot)
+          + marks.instrumentSteps(source.text(), source.sites(), source.language() == Language.CPP);
+    }
+
     /** Its part of the slots of all files. */
     public BitSet own(BitSet all) {
-      return all.get(firstSlot, firstSlot + marks.slots());
+      return all.get(firstSlot, endSlot());
     }
   }
 
   public static LibraryObject of(MeasuredSource source, Marked marked, Path scratch)
       throws IOException {
-    String text =
-        marked.marks().stepDeclarations(marked.firstSlot())
-            + marked.marks().instrumentSteps(source.text(), source.sites(), /* cpp= */ false);
-    Path file = Files.writeString(scratch.resolve("marked.c"), text, StandardCharsets.ISO_8859_1);
-    LibraryObject plain =
-        of(
-            file,
-            Stream.concat(source.flags().stream(), Stream.of("-Ulinux", "-Uunix")).toList(),
-            scratch);
+    Path file = scratch.resolve("marked" + ending(source));
+    Files.writeString(file, marked.text(source), StandardCharsets.ISO_8859_1);
+    LibraryObject plain = of(file, flagsOf(source), scratch);
     return new LibraryObject(plain.object, Optional.of(marked), plain.symbols);
+  }
+
+  private static String ending(MeasuredSource source) {
+    return source.language() == Language.C ? ".c" : ".cpp";
+  }
+
+  static List<String> flagsOf(MeasuredSource source) {
+    return Stream.concat(source.flags().stream(), Stream.of("-Ulinux", "-Uunix")).toList();
   }
 
   /** A file without marks. */
   public static LibraryObject of(Path file, List<String> flags, Path scratch) throws IOException {
+    if (Language.of(file) == Language.CPP) {
+      return compile(file, flags, OF_CPP, scratch.resolve("checked.o"));
+    }
     List<String> all = Stream.concat(flags.stream(), OF_LIBRARY.stream()).toList();
     Path code = scratch.resolve("checked.ll");
     run(file, all, List.of("-x", "c", "-S", "-emit-llvm", "-Xclang", "-disable-llvm-passes"), code);
@@ -123,19 +162,19 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
       MeasuredSource source, int firstNumber, Budget time, Path scratch) throws IOException {
     MutatedText text =
         MutatedText.declaring(
-            "extern _Bool __farkas_switch_on(int);\n#define %s(k) __farkas_switch_on(%d + k)\n"
+            (source.language() == Language.C ? C_SWITCH : CPP_SWITCH)
                 .formatted(MutantSwitch.FUNCTION, firstNumber),
             source.text(),
             source.mutants());
     // memory.h knows its variables by the name of this file.
-    Path file = scratch.resolve("farkas_mutated.c");
+    Path file = scratch.resolve("farkas_mutated" + ending(source));
     Path object = scratch.resolve("mutated.o");
     while (!time.over()) {
       Files.writeString(file, text.forSuites(), StandardCharsets.ISO_8859_1);
       ToolRun run =
           clang(
               file,
-              source.flags(),
+              flagsOf(source),
               OF_MUTANTS,
               object,
               Math.min(time.remainingMillis(), NativeBuild.TIMEOUT_MILLIS));
@@ -175,11 +214,11 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
 
   private static void run(Path file, List<String> flags, List<String> last, Path object) {
     LibraryProgram.require(
-        clang(file, flags, last, object, NativeBuild.TIMEOUT_MILLIS),
+        clang(file, flags, last, object, Language.of(file) == Language.CPP ? NativeBuild.CPP_TIMEOUT_MILLIS : NativeBuild.TIMEOUT_MILLIS),
         "it does not compile with sanitizers");
   }
 
-  private static ToolRun clang(
+  static ToolRun clang(
       Path file, List<String> flags, List<String> last, Path object, long timeoutMillis) {
     List<String> command = new ArrayList<>(List.of(ClangTools.unpacked().clang().toString()));
     Stream.of(

@@ -1,5 +1,7 @@
 package org.farkas.library.engine;
 
+import org.farkas.source.language.Language;
+import java.util.TreeSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,11 @@ public final class LibraryProgram {
       Stream.of(
               "engine.c",
               "meter.c",
+              "engine_cpp.c",
+              "meter_cpp.c",
+              "cpp.h",
+              "classes.h",
+              "threads.h",
               "memory.h",
               "faults.h",
               "interceptors.h",
@@ -73,8 +80,24 @@ public final class LibraryProgram {
           .distinct()
           .toList();
 
+  /** Joins the sections of C++ functions, and gives {@code classes.h} its variables. */
+  private static final String SECTIONS =
+      """
+      SECTIONS {
+        farkas_named : { *(.data._Z* .bss._Z*) }
+        .text : { *(.text .text.*) }
+        .gcc_except_table : { *(.gcc_except_table .gcc_except_table.*) }
+      }
+      """;
+
+  /** The symbols that the standard library and frameworks may define, too. */
+  private static final Pattern SHARED =
+      Pattern.compile("_Z([TGZ]|n[wa]m|d[la]Pv|(N[KRVO]*)?(S[tabsiod]|9__gnu_cxx|10__cxxabiv1))");
+
   private final Path scratch;
   private final Path joined;
+  private final boolean cpp;
+  private final List<Path> own;
   private final Map<String, String> replacements;
   private final Set<String> defined = new HashSet<>();
   private List<String> mutated = List.of();
@@ -85,18 +108,41 @@ public final class LibraryProgram {
    * @param replacements by function of the system, that of the suite
    */
   public LibraryProgram(
-      List<LibraryObject> objects, Map<String, String> replacements, Path scratch) {
+      List<LibraryObject> objects, Map<String, String> replacements, Language language, Path scratch) throws IOException {
+ this.cpp = language == Language.CPP;
     this.scratch = scratch;
     this.replacements = new TreeMap<>(replacements);
     this.joined = scratch.resolve("library.o");
     objects.forEach(it -> defined.addAll(it.symbols().defined()));
-    join(objects.stream().map(LibraryObject::object).toList(), joined);
+    this.own = objects.stream().map(LibraryObject::object).toList();
+    join(own, joined);
+    if (cpp) {
+      // A suite has its own copies of inline functions, without marks. Strong symbols replace them.
+      change(
+          joined,
+          "--globalize-symbols=",
+          defined.stream().filter(it -> it.startsWith("_Z") && !SHARED.matcher(it).lookingAt()));
+    }
   }
 
-  private void join(List<Path> objects, Path into) {
+  private void change(Path object, String option, Stream<String> lines) throws IOException {
+    Path list = Files.write(scratch.resolve("symbols.txt"), lines.sorted().toList());
+    require(
+        ToolRun.run(
+            List.of(ClangTools.unpacked().objcopy().toString(), option + list, object.toString()),
+            scratch.resolve("join.log"),
+            NativeBuild.TIMEOUT_MILLIS),
+        "its symbols cannot be changed");
+  }
+
+  private void join(List<Path> objects, Path into) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(ClangTools.unpacked().linker().toString(), "-r", "-o", into.toString()));
+    if (cpp) {
+      Path script = Files.writeString(scratch.resolve("sections.ld"), SECTIONS);
+      command.addAll(List.of("--force-group-allocation", "-T", script.toString()));
+    }
     Stream.concat(INTERCEPTED.stream(), this.replacements.keySet().stream())
         .filter(it -> !defined.contains(it))
         .forEach(it -> command.add("--wrap=" + it));
@@ -106,23 +152,16 @@ public final class LibraryProgram {
         "its files cannot be linked together");
   }
 
-  /** Adds a second copy of the library to the search. Its symbols get a prefix. */
+  /**
+   * Adds a second copy of the library to the search. Its symbols get a prefix.
+   *
+   * @param objects replace the first of the library's own
+   */
   public void addMutants(List<Path> objects) throws IOException {
+    List<Path> others = own.subList(objects.size(), own.size());
     Path copy = scratch.resolve("mutated.o");
-    join(objects, copy);
-    Path names =
-        Files.write(
-            scratch.resolve("mutated.txt"),
-            defined.stream().sorted().map(it -> it + " " + SupportText.MUTATED + it).toList());
-    require(
-        ToolRun.run(
-            List.of(
-                ClangTools.unpacked().objcopy().toString(),
-                "--redefine-syms=" + names,
-                copy.toString()),
-            scratch.resolve("join.log"),
-            NativeBuild.TIMEOUT_MILLIS),
-        "its mutants cannot be linked");
+    join(Stream.concat(objects.stream(), others.stream()).toList(), copy);
+    change(copy, "--redefine-syms=", defined.stream().map(it -> it + " " + SupportText.MUTATED + it));
     mutated = List.of(copy.toString());
   }
 
@@ -155,7 +194,7 @@ public final class LibraryProgram {
 
   private List<String> inputs(String mainFile, UnaryOperator<String> target) {
     List<String> all =
-        new ArrayList<>(List.of(runtime(mainFile, scratch).toString(), joined.toString()));
+        new ArrayList<>(List.of(runtime(mainFile + (cpp ? "_cpp.c" : ".c"), scratch).toString(), joined.toString()));
     replacements.forEach(
         (symbol, replacement) ->
             all.add("-Wl,--defsym=__wrap_%s=%s".formatted(symbol, target.apply(replacement))));
@@ -167,7 +206,7 @@ public final class LibraryProgram {
    */
   public List<String> meter(Predicate<String> hasStub) {
     return inputs(
-        "meter.c",
+        "meter",
         it -> hasStub.test(it) || !it.startsWith("farkas_system_") ? it : "__wrap_abort");
   }
 
@@ -183,24 +222,55 @@ public final class LibraryProgram {
         .allMatch(it -> defined.contains(it) || Externals.isHarmless(it))) {
       return Optional.empty();
     }
-    List<String> inputs = inputs("engine.c", it -> it);
+    return Optional.of(engine(List.of(calls.object()), toolchain));
+  }
+
+  /** The same with the objects of thunks, unless the library has them. */
+  public Path engine(List<Path> thunks, BuildToolchain toolchain) {
+    List<String> inputs = inputs("engine", it -> it);
     inputs.addAll(mutated);
-    return Optional.of(link(calls.object(), inputs, toolchain));
+    inputs.addAll(0, thunks.stream().map(Path::toString).toList());
+    return link(inputs, scratch.resolve("program"), toolchain);
+  }
+
+  /** Those of some symbols that the libraries of the system lack. */
+  public Set<String> undefined(Set<String> symbols, List<String> flags, BuildToolchain toolchain)
+      throws IOException {
+    Set<String> missing = new TreeSet<>(symbols);
+    missing.removeIf(Externals::isAllocator);
+    if (!missing.isEmpty()) {
+      String text =
+          missing.stream()
+              .map("__asm__(\".data; .quad %s; .text\");\n"::formatted)
+              .collect(Collectors.joining("", "", "int main(void) { return 0; }\n"));
+      List<String> inputs = new ArrayList<>(flags);
+      inputs.addAll(List.of(LibraryObject.plain(text, List.of(), scratch).toString(), "-Wl,--no-demangle"));
+      missing.retainAll(NativeBuild.undefined(linked(inputs, scratch.resolve("probe"), toolchain).output()));
+    }
+    return missing;
   }
 
   /** Links a program that enters the sandbox. It lies beside its first object. */
   public Path link(Path first, List<String> others, BuildToolchain toolchain) {
-    Path program = first.resolveSibling("program");
-    require(
-        new SuiteCompiler(
-                _ -> List.of(),
-                Optional.of(toolchain),
-                new SuiteBuild("", false, List.of(), List.of(), List.of()),
-                SuiteCompiler.Variant.PLAIN,
-                scratch,
-                scratch)
-            .link(List.of(first.toString()), others, program),
-        "it does not link");
+    return link(
+        Stream.concat(Stream.of(first.toString()), others.stream()).toList(),
+        first.resolveSibling("program"),
+        toolchain);
+  }
+
+  private Path link(List<String> inputs, Path program, BuildToolchain toolchain) {
+    require(linked(inputs, program, toolchain), "it does not link");
     return program;
+  }
+
+  private ToolRun linked(List<String> inputs, Path program, BuildToolchain toolchain) {
+    return new SuiteCompiler(
+            _ -> List.of(),
+            Optional.of(toolchain),
+            new SuiteBuild("", false, List.of(), List.of(), List.of()),
+            SuiteCompiler.Variant.PLAIN,
+            scratch,
+            scratch)
+        .link(inputs, cpp ? List.of("-lstdc++", "-ldl") : List.of(), program);
   }
 }

@@ -34,14 +34,15 @@ public record LibraryTest(
     BYTES,
     CHECKSUM,
     CALLS,
-    DEVICE
+    DEVICE,
+    THROWS
   }
 
   /**
    * One check.
    *
    * @param variable empty for the result of the step, and for the surroundings
-   * @param member empty for the whole
+   * @param member empty for the whole; of an exception, its class
    * @param value a number, the name of a variable, or data with one byte in each char
    */
   public record Expectation(
@@ -90,7 +91,7 @@ public record LibraryTest(
             0, scenario.operations().stream().map(Scenario.Operation::name).toList().indexOf(name));
     return new LibraryTest(
         scenario,
-        checks.stream().filter(it -> it.member.isEmpty() || it.step >= first).toList(),
+        checks.stream().filter(it -> it.member.isEmpty() || it.kind == Kind.THROWS || it.step >= first).toList(),
         name.equals(function()) ? key : first,
         keepsBlocks,
         keepsState);

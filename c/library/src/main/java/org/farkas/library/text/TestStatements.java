@@ -61,7 +61,7 @@ public final class TestStatements {
 
   private void step(int index) {
     Scenario.Operation step = test.scenario().operations().get(index);
-    ApiOperation operation = api.operation(step.name()).orElseThrow();
+    ApiOperation operation = api.operation(step).orElseThrow();
     List<String> arguments = new ArrayList<>();
     for (ApiParameter each : operation.parameters()) {
       String text =
@@ -194,20 +194,37 @@ public final class TestStatements {
                 + ";");
       }
       case STREAM -> {
-        out.line(
-            "char %s_data[%s] = %s;"
-                .formatted(name, data.isEmpty() ? STREAM_BYTES : "", ValueText.string(data)));
-        out.line(
-            "FILE *%1$s = farkas_open_memory(%1$s_data, %2$d, \"%3$s\");"
-                .formatted(
-                    name,
-                    data.isEmpty() ? STREAM_BYTES : data.length(),
-                    data.isEmpty() ? "w" : "r"));
+        out.lines(openStream(name, data));
         closings.add("fclose(" + name + ");");
       }
-      default -> {
-        String initialiser = ValueText.initialiser(data, type);
+      default -> out.line(array(api, name, parameter, value, /* roomForEnd= */ false));
+    }
+  }
+
+  /** A stream without data is written. */
+  static List<String> openStream(String name, String data) {
+    return List.of(
+        "char %s_data[%s] = %s;"
+            .formatted(name, data.isEmpty() ? STREAM_BYTES : "", ValueText.string(data)),
+        "FILE *%1$s = farkas_open_memory(%1$s_data, %2$d, \"%3$s\");"
+            .formatted(
+                name, data.isEmpty() ? STREAM_BYTES : data.length(), data.isEmpty() ? "w" : "r"));
+  }
+
+  /**
+   * Declares an array.
+   *
+   * @param roomForEnd whether the NUL of a string literal must fit, as in C++
+   */
+  static String array(
+      LibraryApi api, String name, ApiParameter parameter, ScenarioValue value, boolean roomForEnd) {
+    CType type = parameter.pointee().voidAsBytes();
+    String data = LibraryTest.contents(value);
         long capacity = LibraryTest.capacity(value, type.sizeBytes());
+        String initialiser =
+            roomForEnd && capacity > 0 && capacity == data.length()
+                ? ValueText.list(data, type)
+                : ValueText.initialiser(data, type);
         boolean needsEnd =
             capacity == 0
                 && initialiser.startsWith("{")
@@ -215,17 +232,14 @@ public final class TestStatements {
         long count = needsEnd ? data.length() / type.sizeBytes() + 1 : capacity;
         boolean mayHoldObjects =
             !parameter.isConstant() && parameter.pointee() instanceof CType.Void;
-        out.line(
-            "%s%s%s[%s]%s = %s;"
+        return "%s%s%s[%s]%s = %s;"
                 .formatted(
                     storage(count * type.sizeBytes()),
                     parameter.isConstant() ? "const " : "",
                     api.declare(type, name),
                     count == 0 ? "" : count,
                     mayHoldObjects ? " __attribute__((aligned(16)))" : "",
-                    initialiser));
-      }
-    }
+                    initialiser);
   }
 
   private static String storage(long bytes) {
@@ -261,6 +275,7 @@ public final class TestStatements {
               "expect_unsigned(farkas_checksum(",
               ", %d), %s);".formatted(check.sizeBytes(), value));
       case DEVICE -> around("expect_unsigned", value);
+      case THROWS -> throw new IllegalArgumentException("C has no exceptions");
     };
   }
 

@@ -16,11 +16,34 @@ import org.jspecify.annotations.NullMarked;
 public final class TestTitles {
   private static final int MAX_PHRASE = 28;
 
+  private static final Map<String, String> OPERATORS =
+      Map.ofEntries(
+          Map.entry("==", "equals"),
+          Map.entry("!=", "differs"),
+          Map.entry("<", "less"),
+          Map.entry("<=", "at_most"),
+          Map.entry(">", "greater"),
+          Map.entry(">=", "at_least"),
+          Map.entry("=", "assign"),
+          Map.entry("+", "plus"),
+          Map.entry("-", "minus"),
+          Map.entry("*", "star"),
+          Map.entry("/", "divide"),
+          Map.entry("+=", "add"),
+          Map.entry("-=", "subtract"),
+          Map.entry("++", "increment"),
+          Map.entry("--", "decrement"),
+          Map.entry("<<", "insert"),
+          Map.entry(">>", "extract"),
+          Map.entry("!", "not"),
+          Map.entry("[]", "index"),
+          Map.entry("()", "call"));
+
   private TestTitles() {}
 
   /** The shortest name that is not taken, without {@code test_}. */
   public static String of(LibraryTest test, Predicate<String> isTaken) {
-    String name = test.function().replace(' ', '_') + effect(test);
+    String name = identifier(test.function()) + effect(test);
     for (String cause : causes(test)) {
       name += cause;
       if (!isTaken.test(name)) {
@@ -28,6 +51,19 @@ public final class TestTitles {
       }
     }
     return isTaken.test(name) ? name + "_" + test.scenario().id().substring(0, 6) : name;
+  }
+
+  /** Of a C++ function, its class or namespace, and its name. */
+  public static String identifier(String function) {
+    List<String> scopes = List.of(function.replaceFirst("(operator\\W).*::", "$1").split("::", -1));
+    String name = scopes.getLast();
+    String owner = scopes.size() == 1 ? "" : scopes.get(scopes.size() - 2).replaceFirst("<.*", "");
+    if (name.replaceFirst("<.*", "").equals(owner)) {
+      name = "constructor";
+    } else if (name.matches("operator\\W+")) {
+      name = OPERATORS.getOrDefault(name.substring("operator".length()), "operator");
+    }
+    return (owner.isEmpty() ? name : owner + "_" + name).replaceAll("\\W+", "_");
   }
 
   private static String phrase(String text) {
@@ -41,6 +77,10 @@ public final class TestTitles {
         : words.substring(0, MAX_PHRASE + 1).replaceFirst("_[^_]*$", "");
   }
 
+  private static String unqualified(String name) {
+    return name.replaceFirst(".*::", "");
+  }
+
   private static String effect(LibraryTest test) {
     List<Expectation> checks =
         test.checks().stream().filter(it -> it.step() == test.key()).toList();
@@ -49,10 +89,15 @@ public final class TestTitles {
         checks.stream()
             .filter(
                 it ->
-                    it.kind() == LibraryTest.Kind.TEXT
+                    it.kind() == LibraryTest.Kind.THROWS
+                        || (it.kind() == LibraryTest.Kind.TEXT
                         && !it.member().isEmpty()
-                        && it.value().contains(" "))
-            .map(it -> "_reports_" + phrase(it.value()))
+                        && it.value().contains(" ")))
+            .map(
+                it ->
+                    it.kind() == LibraryTest.Kind.THROWS
+                        ? ("_throws_" + phrase(unqualified(it.member()))).replaceFirst("_$", "")
+                        : "_reports_" + phrase(it.value()))
             .findFirst();
     return message
         .or(
@@ -66,7 +111,7 @@ public final class TestTitles {
                               case NUMBER, REAL, SAME ->
                                   it.value().matches("-?[\\d.E-]{7,}")
                                       ? ""
-                                      : "_returns_" + phrase(it.value());
+                                      : "_returns_" + phrase(unqualified(it.value()));
                               case NULL -> "_returns_NULL";
                               case ITEM -> "_returns_item_" + it.value();
                               case CALLS ->
@@ -120,13 +165,16 @@ public final class TestTitles {
   }
 
   private static String withoutPrefixOf(String function, String other) {
+    if (other.contains("::")) {
+      return identifier(other).replaceFirst("^[^_]*_", "");
+    }
     int end = other.indexOf('_') + 1;
     return function.startsWith(other.substring(0, end)) ? other.substring(end) : other;
   }
 
   private static String words(LibraryTest test, ScenarioValue value) {
     return switch (value) {
-      case ScenarioValue.Scalar it -> phrase(it.text());
+      case ScenarioValue.Scalar it -> phrase(unqualified(it.text()));
       case ScenarioValue.Text it -> phrase(it.text());
       case ScenarioValue.Address it
           when test.scenario().objects().get(it.name()) instanceof ScenarioValue.Text text ->

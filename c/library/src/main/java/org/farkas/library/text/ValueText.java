@@ -58,10 +58,11 @@ public final class ValueText {
 
   /** What initialises an array: a string literal if there is one, else a list. */
   static String initialiser(String data, CType element) {
+    return element.sizeBytes() == 1 ? string(data) : list(data, element);
+  }
+
+  static String list(String data, CType element) {
     int width = (int) element.sizeBytes();
-    if (width == 1) {
-      return string(data);
-    }
     List<String> numbers = new ArrayList<>();
     StringBuilder narrow = new StringBuilder();
     for (int at = 0; at + width <= data.length(); at += width) {

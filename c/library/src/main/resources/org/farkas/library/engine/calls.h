@@ -34,7 +34,7 @@ static int dares(const struct parameter *parameter, enum mode mode) {
 }
 
 static int can_be_new(const struct parameter *parameter) {
-  return types[parameter->type].size > 0 && !parameter->constant && !parameter->by_value;
+  return types[parameter->type].size > 0 && !types[parameter->type].is_class && !parameter->constant && !parameter->by_value;
 }
 
 /* Inserts a call that makes an object for a parameter. Returns the new position of its user. */
@@ -46,12 +46,14 @@ static int add_producer(struct scenario *scenario, int at, struct step *user, in
     int needs_one = 0;
     for (int n = 0; n <= each->count; n++) {
       struct parameter *made = &each->parameters[n == each->count ? RESULT : n];
-      if (made->type != needed->type || !takes_type(operation_of(user), needed, made) || !is_usable(each)) continue;
+      if (!is_a(made->type, needed->type) || !takes_type(operation_of(user), needed, made) || !is_usable(each)) continue;
       if (n < each->count && made->role != VARIABLE && !made->initialises) {
         needs_one = 1;
         continue;
       }
       int weight = each->purpose == FIXTURE ? 200 : needs_one ? 1 : each->successes[0] ? 16 : 4;
+      /* A class has many getters, and few ways to a new object. */
+      if (types[made->type].is_class && each->count && each->parameters[0].role == OBJECT && (depth > 0 || each->parameters[0].constant)) weight = needs_one ? one_in(8) : 1;
       if (below(weights += weight) < weight) model.operation = each - operations, part = made - each->parameters;
     }
   }

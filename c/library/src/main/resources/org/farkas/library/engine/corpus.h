@@ -137,7 +137,7 @@ static void count_modes(const struct step *step, int faults) {
 static void learn_array(const struct step *step) {
   FOR_PARAMETERS(step) {
     struct parameter *each = parameter_of(step, k);
-    if (each->role == CELL && each->partner < 0 && each->domain == OPEN && run.address == values[k].pointer + types[each->type].size) {
+    if (each->role == CELL && !each->by_value && each->partner < 0 && each->domain == OPEN && run.address == values[k].pointer + types[each->type].size) {
       each->was_cell = each->is_written = 1, each->role = DATA;
     }
   }

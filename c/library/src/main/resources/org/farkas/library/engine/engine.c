@@ -7,6 +7,7 @@
 #include "interceptors.h"
 #include "model.h"
 #include "feedback.h"
+#include "classes.h"
 #include "objects.h"
 #include "run.h"
 #include "values.h"
@@ -44,9 +45,14 @@ static void prepare(void) {
   first_steps = calloc(goal_count, 1), needed = calloc(goal_count, sizeof *needed);
   cheapest = share(goal_count * sizeof *cheapest), before_assertions = share(goal_count);
   holders = share(goal_count * BUCKETS * sizeof *holders), refusals = share(goal_count * BUCKETS * sizeof *refusals);
+  keep_heap();
+  variables[variable_count++] = (struct variable){HEAP, 0, heap_start};
+  variables[variable_count++] = (struct variable){(byte *)shadow(HEAP), 0, heap_start / 8, 1};
+  variables[variable_count++] = (struct variable){(byte *)blocks, 0, first_block * sizeof *blocks, 1};
   for (struct variable *each = variables; each < variables + variable_count; each++) {
     each->initial = memcpy(share(each->size), each->start, each->size);
   }
+  initial_variables = variables_hash();
   in_call = calloc(slot_count, sizeof *in_call);
   nearness = calloc(mutant_count, 1), reached_mutants = calloc(mutant_count, sizeof *reached_mutants);
   prepare_items();

@@ -77,8 +77,12 @@ static inline void note_detail(uint64_t subject) {
   if (notes_wanted && !counts[goal]) hit(goal);
 }
 
+static struct thread *running_thread;
+static void step_in_thread(void);
+
 void __farkas_step(unsigned slot) {
   if (!run.active) return;
+  if (running_thread) return step_in_thread();
   if (in_call[slot].call != started_calls) in_call[slot].call = started_calls, in_call[slot].count = 0;
   if (++in_call[slot].count == 3) note_detail(slot);
   hit(slot);

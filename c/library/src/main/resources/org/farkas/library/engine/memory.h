@@ -35,13 +35,19 @@ enum { HEAP_BYTES = 48 << 20, STACK_BYTES = 9 << 20, MAX_BLOCKS = 1 << 16, GAP =
 
 extern byte __executable_start[], __data_start[], _end[];
 
+enum allocator { BY_MALLOC, BY_NEW, BY_NEW_ARRAY };
+
 static struct block {
   byte *start;
   size_t size;
-  byte live, of_test, marked;
+  byte live, of_test, marked, allocator;
 } blocks[MAX_BLOCKS];
 static int block_count, live_blocks, freed_blocks;
 static size_t heap_used;
+
+/* What the initialisers of variables have allocated lies before the blocks of a run. */
+static int first_block;
+static size_t heap_start;
 static byte *stack_top;
 
 /* Varying these shows what depends on addresses or on uninitialised memory. */
@@ -96,7 +102,13 @@ static void prepare_memory(int count, char **arguments) {
   stack_top = (byte *)arguments;
   map_shadow(0, (uintptr_t)_end);
   map_shadow(stack_top - STACK_BYTES, STACK_BYTES + (1 << 20));
+#ifdef FARKAS_CPP
+  /* Exceptions, threads and frameworks have their memory from the C library. */
+  map_shadow(sbrk(0), 256 << 20);
+  map_shadow((byte *)stdout - (1024 << 20), 1088 << 20);
+#else
   map_shadow((byte *)stdout - (256 << 20), 320 << 20);
+#endif
   map_shadow(map(HEAP, HEAP_BYTES, MAP_PRIVATE), HEAP_BYTES);
   memset(shadow(HEAP), RED_ZONE, HEAP_BYTES / 8);
 }
@@ -121,10 +133,10 @@ static void check(const void *start, size_t size) {
 /* No address is used twice in a run. The number of a block stands before it. */
 static byte *allocate(size_t size, size_t alignment, int of_test) {
   size_t room = ((size + 15) & -16) + 2 * GAP + layout.spacing + (alignment > 16 ? alignment : 0);
-  if ((size | alignment) > HEAP_BYTES / 4 || heap_used + room > HEAP_BYTES || block_count == MAX_BLOCKS) {
+  if ((size | alignment) > HEAP_BYTES / 4 || heap_start + heap_used + room > HEAP_BYTES || block_count == MAX_BLOCKS) {
     fail(UNUSABLE, 0);
   }
-  byte *base = HEAP + (layout.descends ? HEAP_BYTES - heap_used - room : heap_used);
+  byte *base = HEAP + (layout.descends ? HEAP_BYTES - heap_used - room : heap_start + heap_used);
   byte *start = (byte *)(((uintptr_t)base + GAP + alignment - 1) & -alignment);
   heap_used += room;
   if (of_test) memset(shadow(base), AROUND_ARGUMENT, room / 8);
@@ -137,9 +149,12 @@ static byte *allocate(size_t size, size_t alignment, int of_test) {
 }
 
 static void reset_heap(void) {
-  memset(shadow(layout.descends ? HEAP + HEAP_BYTES - heap_used : HEAP), RED_ZONE, heap_used / 8);
-  heap_used = block_count = live_blocks = freed_blocks = 0;
+  memset(shadow(layout.descends ? HEAP + HEAP_BYTES - heap_used : HEAP + heap_start), RED_ZONE, heap_used / 8);
+  heap_used = live_blocks = freed_blocks = 0, block_count = first_block;
 }
+
+/* Later resets keep the blocks so far. */
+static void keep_heap(void) { heap_start += heap_used, first_block = block_count, heap_used = live_blocks = 0; }
 
 static struct block *block_to_free(byte *start) {
   unsigned number = in_heap(start - GAP) && in_heap(start) ? ((int *)start)[-1] : -1;
@@ -167,12 +182,16 @@ int farkas_heap_posix_memalign(void **block, size_t alignment, size_t size) {
   return 0;
 }
 
-void farkas_heap_free(void *start) {
-  if (start == 0) return;
+static void release(void *start, enum allocator allocator) {
   struct block *block = block_to_free(start);
+  if (block->allocator != allocator) fail(INVALID_FREE, start);
   memset(shadow(start), FREED, (block->size + 7) / 8);
   block->live = 0;
-  live_blocks--, freed_blocks++;
+  live_blocks -= block >= blocks + first_block, freed_blocks++;
+}
+
+void farkas_heap_free(void *start) {
+  if (start) release(start, BY_MALLOC);
 }
 
 void *farkas_heap_realloc(void *old, size_t size) {
@@ -180,6 +199,11 @@ void *farkas_heap_realloc(void *old, size_t size) {
   void *fresh = old && size == 0 ? 0 : memcpy(allocate(size, 16, 0), old, kept);
   farkas_heap_free(old);
   return fresh;
+}
+
+char *farkas_heap_strdup(const char *text) {
+  size_t size = strlen(text) + 1;
+  return check(text, size), memcpy(allocate(size, 16, 0), text, size);
 }
 
 #define REPORTS(size) \

@@ -6,7 +6,9 @@
 #include "faults.h"
 #include "interceptors.h"
 
-static int test, output, line_size;
+/* What other threads reach depends on timing, and earns no coverage. */
+static __thread int test;
+static int output, line_size;
 static char line[2048];
 int farkas_needs_stub_header; /* here, the linker redirects the calls */
 static unsigned short printed_for[1 << 22];
@@ -29,11 +31,14 @@ IGNORED(const_cmp1) IGNORED(const_cmp2) IGNORED(const_cmp4) IGNORED(const_cmp8)
 void __farkas_test(int number) {
   test = number, line_size = 0;
   clear_stack(stack_top - (256 << 10));
+  /* A block may live on in a variable. */
   if (live_blocks == 0) reset_heap();
+  else keep_heap();
 }
 
 /* Called when a test returns. One that ends its process loses its last slots. */
-void __farkas_flush(void *unused) {
+void __farkas_flush(void *scope) {
+  if (scope) test = 0;
   if (line_size > 0) {
     int kept = errno;
     line[line_size] = '\n';
@@ -43,12 +48,26 @@ void __farkas_flush(void *unused) {
 }
 
 void __farkas_step(unsigned slot) {
-  if (printed_for[slot] == test) return;
+  if (!test || printed_for[slot] == test) return;
   printed_for[slot] = test;
   if (line_size == 0) line_size = sprintf(line, "\n@farkas %d", test);
   line_size += sprintf(line + line_size, " %u", slot);
   if (line_size > sizeof line - 32) __farkas_flush(0);
 }
+
+#ifdef FARKAS_CPP
+#include "cpp.h"
+
+static int checks_objects(void) { return test != 0; }
+
+long farkas_unexpected(void) {
+  if (test) fail(UNUSABLE, 0);
+  return 0;
+}
+
+/* A test that needs a process of its own ends it. */
+__attribute__((destructor)) static void end(void) { __farkas_flush(0); }
+#endif
 
 /* Tests and frameworks may redirect standard error. */
 __attribute__((constructor)) static void start(void) {

@@ -25,14 +25,16 @@ typedef struct { const byte *bytes; int size; } text;
 struct field { int role, offset, size, is_signed; };
 
 struct type {
-  int size, is_data, is_text, is_real, is_state, field_count;
+  int size, is_data, is_text, is_real, is_state, is_class, is_shown, is_polymorphic, field_count;
   struct field fields[MAX_FIELDS];
+  int base_count, *bases;
   int written; /* learnt: the most bytes that a call has set in a new object */
   int release_trials, was_made;
 };
 
+/* A parameter that is by_value is never NULL. In C++, that includes references. */
 struct parameter {
-  int role, type, partner, bits, is_signed, constant, by_value, elements, domain, choice_count;
+  int role, type, partner, bits, is_signed, constant, by_value, is_reference, moves, elements, domain, choice_count;
   long *choices;
   /* Learnt from runs. */
   unsigned tries[UNSET], faults[UNSET];
@@ -115,6 +117,13 @@ static int *seed_starts;
 
 static struct operation *operation_of(const struct step *step) { return &operations[step->operation]; }
 static struct parameter *parameter_of(const struct step *step, int k) { return &operation_of(step)->parameters[k]; }
+static int is_a(int type, int base) {
+  for (int i = 0; i < types[type].base_count; i++) {
+    if (types[type].bases[i] == base) return 1;
+  }
+  return type == base;
+}
+
 static int injects_failure(const struct step *step) { return operation_of(step)->purpose >= FAIL_ALLOCATION; }
 static size_t packed_size(const struct step *step) { return (byte *)&step->arguments[operation_of(step)->count] - (byte *)step; }
 static void copy_step(struct step *to, const struct step *from) { memmove(to, from, packed_size(from)); }
@@ -253,6 +262,8 @@ static void read_input(void) {
   READ_ARRAY(types, type_count) {
     read_numbers(&each->size, &each->field_count);
     for (int i = 0; i < each->field_count; i++) read_numbers(&each->fields[i].role, &each->fields[i].is_signed);
+    struct type *type = each;
+    READ_ARRAY(type->bases, type->base_count) *each = read_number();
   }
   READ_ARRAY(operations, operation_count) {
     read_numbers(&each->purpose, &each->count);

@@ -8,13 +8,15 @@ static struct object {
   int type, role, size, used, state;
   byte id, part, constant, of_test;
   FILE *stream;
+  void (*destructor)(void *), *table; /* of a class: what ends its scope, and its virtual table */
+  int was_usable; /* before the end of the scope */
   const struct parameter *parameter;
   uint64_t seen[MAX_FIELDS]; /* hashes of what was last observed */
 } objects[256];
 static int object_count;
 
 /* As org.farkas.library.text.LibraryTest.Kind. */
-enum check { IS_NUMBER, IS_REAL, IS_NULL, NOT_NULL, IS_SAME, IS_ITEM, IS_TEXT, HAS_BYTES, HAS_CHECKSUM, CALLS, DEVICE };
+enum check { IS_NUMBER, IS_REAL, IS_NULL, NOT_NULL, IS_SAME, IS_ITEM, IS_TEXT, HAS_BYTES, HAS_CHECKSUM, CALLS, DEVICE, THROWS };
 enum { MAX_TEXT = 400, MAX_BYTES = 48, FIRST_ELEMENT = 100, MAX_ELEMENTS = 4, WHOLE = 255 };
 
 static struct observations {
@@ -59,8 +61,14 @@ static struct object *add_object(const struct step *step, int part, void *pointe
   const struct parameter *parameter = parameter_of(step, part);
   struct object *object = &objects[object_count++];
   *object = (struct object){&object->pointer, pointer, parameter->type, parameter->role, size, size, LIVE,
-      step->id, part, parameter->constant, of_test, 0, parameter};
+      step->id, part, parameter->constant, of_test, .parameter = parameter};
+  if (types[object->type].is_polymorphic && is_readable(pointer)) object->table = *(void **)pointer;
   return object;
+}
+
+/* A library's own allocator may keep the memory of an object. Its destructor changes its virtual table. */
+static int is_alive(const struct object *object) {
+  return is_readable(*object->variable) && (!object->table || *object->variable != object->pointer || object->table == *(void **)object->pointer);
 }
 
 static struct object *find_object(int id, int part) {
@@ -74,10 +82,11 @@ static struct object *find_object(int id, int part) {
 static int takes_type(const struct operation *operation, const struct parameter *to, const struct parameter *from) {
   int is_buffer = from->role == DATA || from->role == ANY;
   if ((!is_buffer && from->role != OBJECT && from->role != VARIABLE) || (from->constant && !to->constant)) return 0;
-  if (operation->purpose == FREE) return !is_buffer && !from->by_value;
+  if (operation->purpose == FREE) return !is_buffer && !from->by_value && !from->is_reference && (to->role == ANY || to->type == from->type);
+  if (to->role == DATA && to->by_value) return 0;
   switch (to->role) {
-    case OBJECT: return to->type == from->type;
-    case VARIABLE: return to->type == from->type && !is_buffer && !from->by_value && to->constant == from->constant;
+    case OBJECT: return is_a(from->type, to->type) && !(to->moves && from->is_reference);
+    case VARIABLE: return to->type == from->type && !is_buffer && !from->by_value && !from->is_reference && to->constant == from->constant;
     case ANY: return from->type == VOID_TYPE || (operation->count == 1 && !is_buffer && from->type < VOID_TYPE);
     case DATA:
       if (is_buffer) return !from->constant && (to->type == from->type || MAX(to->type, from->type) <= VOID_TYPE);
@@ -91,7 +100,7 @@ static int fits(const struct operation *operation, const struct parameter *to, c
   if (!takes_type(operation, to, object->parameter)) return 0;
   if (to->role == DATA && to->partner >= 0 && !object->of_test && object->type != TEXT_TYPE && object->used <= 1) return 0;
   if (to->role == VARIABLE) return !object->of_test && (!*object->variable || is_readable(*object->variable));
-  return is_readable(*object->variable) && (object->state == LIVE || to->initialises);
+  return is_alive(object) && (object->state == LIVE || to->initialises);
 }
 
 /* FNV-1a, as in a suite. */
@@ -127,7 +136,7 @@ static void observe(int id, int part, int field, enum check kind, long value, co
 /* The earliest object of a type at an address. */
 static struct object *object_at(const void *pointer, int type) {
   for (struct object *each = objects; each < objects + object_count; each++) {
-    if (*each->variable == pointer && each->type == type && each->role != CELL && each->role != STREAM) return each;
+    if (*each->variable == pointer && each->type == type && each->role != CELL && each->role != STREAM && (!each->table || is_alive(each))) return each;
   }
   return 0;
 }
@@ -182,7 +191,12 @@ static void observe_bytes(struct object *object, int index, const byte *at, int 
 static void observe_object(struct object *object, int quietly) {
   const struct type *type = &types[object->type];
   byte *at = *object->variable;
-  if (object->role == CELL) {
+  if (type->is_shown && (object->of_test ? object->state == LIVE : object->id == current_id && object->parameter->is_reference)) {
+    farkas_show(object->type, at);
+    if (has_changed(object, 0, farkas_extra.text, farkas_extra.text_size) && !quietly) {
+      observe(object->id, object->part, WHOLE, IS_TEXT, 0, (byte *)farkas_extra.text, farkas_extra.text_size);
+    }
+  } else if (object->role == CELL) {
     struct field field = {type->is_real ? REAL : NUMBER, 0, object->size, object->parameter->is_signed};
     if (has_changed(object, 0, at, object->size) && !quietly) observe_field(object, WHOLE, field, at);
   } else if (object->of_test && type->is_data) {
@@ -192,7 +206,7 @@ static void observe_object(struct object *object, int quietly) {
     if (is_text) observe(object->id, object->part, WHOLE, IS_TEXT, 0, at, terminated_length(at));
     else observe(object->id, object->part, WHOLE, HAS_BYTES, 0, at, (size + type->size - 1) / type->size * type->size);
   } else {
-    if (!object->of_test && has_changed(object, MAX_FIELDS - 1, &at, sizeof at) && !quietly) {
+    if (!object->of_test && !(object->part == RESULT && object->parameter->is_reference) && has_changed(object, MAX_FIELDS - 1, &at, sizeof at) && !quietly) {
       observe_pointer(object->id, object->part, WHOLE, at, object->type);
       if (object->type <= VOID_TYPE && object->used > 1 && object->id == current_id) observe(object->id, object->part, WHOLE, HAS_BYTES, 0, at, object->used);
       for (int i = 0; object->parameter->elements && i < MAX_ELEMENTS && is_readable(at + 8 * i + 7); i++) {
@@ -200,7 +214,7 @@ static void observe_object(struct object *object, int quietly) {
         if (item >= 0) observe(object->id, object->part, FIRST_ELEMENT + i, IS_ITEM, item, 0, 0);
       }
     }
-    for (int i = 0; i < type->field_count && is_readable(at) && is_readable(at + type->size - 1); i++) {
+    for (int i = 0; i < type->field_count && (!type->is_class || object->state == LIVE) && is_alive(object) && is_readable(at + type->size - 1); i++) {
       struct field field = type->fields[i];
       if (field.role == LENGTH) observe_bytes(object, i, at, quietly);
       else if (has_changed(object, i, at + field.offset, field.size) && !quietly) observe_field(object, i, field, at + field.offset);
@@ -216,27 +230,39 @@ static int points_to_freed(const struct object *object) {
   return 0;
 }
 
-static int has_changed_variables(void) {
-  for (struct variable *each = variables; each < variables + variable_count; each++) {
-    if (!each->of_test && memcmp(each->start, each->initial, each->size)) return 1;
-  }
-  return 0;
-}
-
-/* A hash of the first blocks, the device and the library's variables. */
-static uint64_t state_hash(int count) {
-  uint64_t sum = farkas_device_checksum();
-  for (struct block *each = blocks; each < blocks + count; each++) sum = sum * 31 + each->live * hash(each->start, MIN(each->size, 1 << 16));
+static uint64_t variables_hash(void) {
+  uint64_t sum = 0;
   for (struct variable *each = variables; each < variables + variable_count; each++) {
     if (!each->of_test && !each->of_mutants) sum = sum * 31 + hash(each->start, each->size);
   }
   return sum;
 }
 
+/* These hold only in a run that learns which calls are pure. */
+static int learns_purity, has_changed_before, static_depth;
+static uint64_t initial_variables, known_variables;
+
+static int has_changed_variables(void) { return has_changed_before || variables_hash() != known_variables; }
+
+static void before_static(void) {
+  if (static_depth++ == 0 && learns_purity) has_changed_before = has_changed_variables();
+}
+
+static void after_static(void) {
+  if (--static_depth == 0 && learns_purity) known_variables = variables_hash();
+}
+
+/* A hash of the first blocks, the device and the library's variables. */
+static uint64_t state_hash(int count) {
+  uint64_t sum = farkas_device_checksum() + variables_hash();
+  for (struct block *each = blocks + first_block; each < blocks + count; each++) sum = sum * 31 + each->live * hash(each->start, MIN(each->size, 1 << 16));
+  return sum;
+}
+
 static int mark_from(byte *start, size_t size) {
   int count = 0;
   for (byte **at = (byte **)start; (byte *)(at + 1) <= start + size; at++) {
-    for (struct block *each = blocks; in_heap(*at) && each < blocks + block_count; each++) {
+    for (struct block *each = blocks + first_block; in_heap(*at) && *at >= HEAP + heap_start && each < blocks + block_count; each++) {
       if ((size_t)(*at - each->start) < each->size && each->live && !each->of_test && !each->marked) {
         each->marked = 1;
         count += 1 + mark_from(each->start, each->size);
@@ -249,7 +275,7 @@ static int mark_from(byte *start, size_t size) {
 /* The blocks that are neither freed nor reachable from the library's variables. */
 static int leaked_blocks(void) {
   int count = live_blocks;
-  for (int i = 0; count && i < block_count; i++) blocks[i].marked = 0;
+  for (int i = first_block; count && i < block_count; i++) blocks[i].marked = 0;
   for (struct variable *each = variables; count && each < variables + variable_count; each++) {
     if (!each->of_test) count -= mark_from(each->start, each->size);
   }

@@ -50,7 +50,7 @@ static int release_in_order(struct scenario *scenario, int newest_first, int exp
     struct release best = {0};
     if (leaked == 0) return 1;
     for (struct object *each = objects; each < objects + object_count; each++) {
-      if (each->of_test ? each->role == OBJECT && each->state == LIVE : in_heap(*each->variable) && is_valid(*each->variable)) {
+      if (each->of_test ? each->role == OBJECT && each->state == LIVE && !each->destructor : in_heap(*each->variable) && is_valid(*each->variable)) {
         alive[count] = *each, alive[count++].pointer = *each->variable;
       }
     }

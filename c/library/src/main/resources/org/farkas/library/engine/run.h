@@ -19,9 +19,7 @@ static struct effect {
 /* The arguments of the current step. */
 static word values[MAX_PARAMETERS];
 static struct object *passed[MAX_PARAMETERS];
-static long elements[MAX_PARAMETERS];
-
-static int learns_purity;
+static long *const elements = farkas_lengths;
 
 /* Whether the types allow an argument that is unlikely to be meant for the parameter. */
 static int is_misread(const struct step *step, const struct parameter *to, const struct object *object) {
@@ -53,6 +51,7 @@ static byte *make_data(struct step *step, int k) {
   struct type *type = &types[parameter->type];
   int limit = parameter->partner >= 0 && parameter_of(step, parameter->partner)->bits < 32
       ? (1 << (parameter_of(step, parameter->partner)->bits - 1)) - 1 : MAX_CAPACITY / type->size;
+  if (parameter->by_value) argument->value = 0;
   if (parameter->was_cell) argument->value = MAX(argument->value, 16);
   if (parameter->elements) argument->value = limit = parameter->elements;
   argument->size = MIN(argument->size / type->size, limit) * type->size;
@@ -90,7 +89,7 @@ static void *make_pointer(struct step *step, int k) {
   if (object && parameter->role == DATA) {
     elements[k] = object->of_test ? (parameter->constant ? object->used : object->size) / size : object->used > 1 ? object->used : MAX(terminated_length(*object->variable), 0);
   }
-  if (object) return *object->variable;
+  if (object) return object->type == parameter->type || !types[object->type].is_class ? *object->variable : farkas_upcast(object->type, parameter->type, *object->variable);
   switch (parameter->role) {
     case DATA: case ANY: return make_data(step, k);
     case STREAM: return make_stream(step, k);
@@ -150,7 +149,9 @@ static int call(struct step *step, word *result) {
     }
     if (observing && i == 0) paint_stack();
     started_calls++;
-    farkas_thunks[step->operation](values, result);
+    farkas_extra.thrown = 0;
+    THUNKS[step->operation](values, result);
+    if (farkas_extra.thrown && step->times > 1) fail(UNUSABLE, 0);
     same &= i == 0 || before.number == result->number;
     run.work += 10;
   }
@@ -173,7 +174,8 @@ static void update_objects(struct step *step, word result, int failed, int freed
     struct object *object = passed[k];
     struct parameter *parameter = parameter_of(step, k);
     int is_new = step->arguments[k].mode == VALUE, shows = 0;
-    if (!object || parameter->by_value || (parameter->constant && parameter->role != VARIABLE)) continue;
+    if (object && parameter->moves) object->state = CONSUMED;
+    if (!object || parameter->by_value || types[object->type].is_class || (parameter->constant && parameter->role != VARIABLE)) continue;
     if (parameter->role == OBJECT && object->of_test) {
       if (is_new) judge_new_object(object, parameter, failed);
       else if (parameter->initialises) object->state = failed ? EMPTY : LIVE;
@@ -195,12 +197,17 @@ static void update_objects(struct step *step, word result, int failed, int freed
 
 static void take_result(struct step *step, word result, int same) {
   struct parameter *returned = parameter_of(step, RESULT);
-  if (returned->role == OBJECT && step->times == 1) {
+  if (farkas_extra.thrown) {
+    /* A message with a path depends on the build. */
+    int size = farkas_extra.text_size > MAX_TEXT / 2 || memchr(farkas_extra.text, '/', farkas_extra.text_size) ? 0 : farkas_extra.text_size;
+    if (observing) observe(step->id, RESULT, WHOLE, THROWS, farkas_extra.thrown, (byte *)farkas_extra.text, size);
+  } else if (returned->role == OBJECT && step->times == 1) {
     int is_known = !returned->by_value && (!result.pointer || farkas_item_number(result.pointer) >= 0 || object_at(result.pointer, returned->type));
     if (!is_known) {
       struct object *made = add_object(step, RESULT, result.pointer, types[returned->type].size, returned->by_value);
+      if (returned->by_value && types[made->type].is_class) made->destructor = farkas_extra.destructor;
       if (observing && operation_of(step)->purpose != CALL) observe_object(made, 1);
-    } else if (observing) {
+    } else if (observing && !returned->is_reference) {
       observe_pointer(step->id, RESULT, WHOLE, result.pointer, returned->type);
       /* C does not say whether a check reads a variable before the call that sets it. */
       FOR_PARAMETERS(step) {
@@ -235,11 +242,13 @@ static void run_step(struct step *step) {
   uint64_t state = learns_purity ? state_hash(old_blocks) : 0;
   word result = {0};
   if (operation->purpose != CALL || returned->by_value) step->times = 1;
+  FOR_PARAMETERS(step) step->times = operation->parameters[k].moves ? 1 : step->times;
   current_id = step->id, current_operation = step->operation, notes_wanted = operation->wanted;
   make_arguments(step);
-  if (returned->by_value) result.pointer = allocate(types[returned->type].size, 64, 1);
+  if (returned->by_value && !types[returned->type].is_class) result.pointer = allocate(types[returned->type].size, 64, 1);
   int same = call(step, &result);
-  int failed = returned->role == NUMBER ? returned->is_signed && result.number < 0 : returned->role == OBJECT && !result.pointer;
+  int failed = farkas_extra.thrown || (returned->role == NUMBER ? returned->is_signed && result.number < 0 : returned->role == OBJECT && !result.pointer);
+  if (layout.descends) run_threads();
   int injected = failing_allocation > allocated && failing_allocation <= allocations;
   effects[run.step] = (struct effect){allocations - allocated, callbacks - farkas_callback_countdown, failed, freed_blocks > freed,
       learns_purity && state != state_hash(old_blocks), run.work - work};
@@ -253,6 +262,18 @@ static void run_step(struct step *step) {
     const char *calls = farkas_calls();
     if (*calls) observe(step->id, RESULT + 1, WHOLE, CALLS, 0, (byte *)calls, strlen(calls));
   }
+}
+
+/* C++ destroys the variables of a test in reverse order. */
+static void end_scope(void) {
+  for (struct object *each = objects; each < objects + object_count; each++) each->was_usable = each->state == LIVE && is_alive(each);
+#ifdef FARKAS_CPP
+  for (struct object *each = objects + object_count; each-- > objects;) {
+    if (each->destructor) each->destructor(each->pointer);
+    if (each->of_test && !each->stream) memset(shadow(each->pointer), FREED, (blocks[((int *)each->pointer)[-1]].size + 7) / 8);
+  }
+  if (run_threads()) fail(UNUSABLE, 0);
+#endif
 }
 
 static long unshared_work;
@@ -270,7 +291,8 @@ static void reset(enum variation variation) {
     run.work += each->size / 512;
   }
   was_mutating = farkas_mutating, mutant_step = MAX_STEPS, before_count = 0;
-  reset_heap();
+  reset_heap(), reset_language();
+  has_changed_before = static_depth = 0, known_variables = initial_variables;
   layout = layouts[variation];
   heap_used = 16 * address_shift;
   observing = variation == QUICK ? 0 : &observed[variation];
@@ -290,11 +312,12 @@ static int execute(struct scenario *scenario, enum variation variation) {
       if (find_objects(step)) run_step(step), run.step++;
       else remove_step(scenario, run.step);
     }
+    end_scope();
     long device = observing ? farkas_device_checksum() : 0;
     if (device) run.step--, observe(0, RESULT + 2, WHOLE, DEVICE, device, 0, 0);
   }
   run.active = 0;
-  run.work += 100 + heap_used / (observing ? 128 : 512) + 20 * block_count + (run.fault ? 300 : 0);
+  run.work += 100 + heap_used / (observing ? 128 : 512) + 20 * (block_count - first_block) + (run.fault ? 300 : 0);
   unshared_work += run.work + (observing ? 200 * run.step : 0) * farkas_mutating;
   return !run.fault;
 }
@@ -338,8 +361,8 @@ static int is_stable(struct scenario *scenario) {
     int is_result = each->part == RESULT && each->field == WHOLE;
     int is_zero = each->field != WHOLE && each->value == 0 && each->size == 0;
     if (!is_repeated(each, &observed[SECOND]) || !(is_zero || is_repeated(each, &observed[ZEROS]))) {
-      if (each->kind == CALLS || (is_result && each->kind < IS_TEXT)) return 0;
-      if (!is_result || !is_seen(each, &observed[SECOND]) || !is_seen(each, &observed[ZEROS])) continue;
+      if (each->kind == CALLS || each->kind == THROWS || (is_result && each->kind < IS_TEXT)) return 0;
+      if (!is_result || types[parameter_of(&scenario->steps[each->step], RESULT)->type].is_shown || !is_seen(each, &observed[SECOND]) || !is_seen(each, &observed[ZEROS])) continue;
       each->kind = NOT_NULL, each->size = 0;
     }
     observing->all[kept++] = *each;

@@ -83,7 +83,7 @@ static int key_step(const struct scenario *scenario) {
     if (counts[*goal] && first_steps[*goal] < body) key = MAX(key, first_steps[*goal]);
     else if (counts[*goal]) release = first_steps[*goal];
   }
-  return key < 0 ? release : key;
+  return MIN(key < 0 ? release : key, scenario->count - 1);
 }
 
 /* How much a step of the last run has shown, and a hash of it. */
@@ -117,8 +117,10 @@ static int gives_item(const struct operation *operation) {
 /* A call of such a function, with the object as its only one. */
 static int make_observer(const struct scenario *scenario, struct operation *operation, const struct object *object, struct step *step) {
   int found = 0;
-  if (operation->purpose != CALL || !operation->successes[0] || !(is_pure(operation) || gives_item(operation))) return 0;
-  copy_step(step, ANY_OF(operation->successes) ?: operation->successes[0]);
+  int is_getter = operation->count == 1 && operation->parameters[0].constant && types[operation->parameters[0].type].is_class;
+  if (operation->purpose != CALL || !(is_getter || operation->successes[0]) || !(is_pure(operation) || gives_item(operation))) return 0;
+  if (is_getter) step->operation = operation - operations;
+  else copy_step(step, ANY_OF(operation->successes) ?: operation->successes[0]);
   step->times = 1, step->releases = 0;
   FOR_PARAMETERS(step) {
     struct parameter *parameter = &operation->parameters[k];
@@ -159,13 +161,14 @@ static int rate_observer(const struct scenario *scenario, int key, const struct 
 }
 
 static int is_subject(const struct object *object) {
-  return !types[object->type].is_data && !object->parameter->by_value && object->state == LIVE && is_readable(*object->variable);
+  const struct type *type = &types[object->type];
+  return !type->is_data && !type->is_shown && (type->is_class || !object->parameter->by_value) && object->was_usable;
 }
 
 /* Adds the call that shows most of what the key step has done. */
 static void add_observer(struct scenario *scenario, int key) {
   static struct scenario longer;
-  struct object subjects[3];
+  struct object subjects[4];
   struct step best, step;
   int count = 0, best_score = 0, body = body_size(scenario);
   copy(&longer, scenario);
@@ -201,7 +204,7 @@ static void print_bytes(const byte *bytes, int size) {
 /* One write keeps the lines of several workers apart. */
 static void end_line(void) {
   PRINT("}\n");
-  write(1, line, line_end - line);
+  write(output, line, line_end - line);
   line_end = line;
 }
 

@@ -301,13 +301,17 @@ public record CppSuite(
             .collect(Collectors.joining());
   }
 
-  private String helpersOf(String bodies) {
+  static String helpersNamedIn(String bodies) {
     Set<String> words = WordsOfText.of(bodies);
     return HELPERS.entrySet().stream()
-            .filter(each -> words.contains(each.getKey()))
-            .map(each -> "\n" + resource(each.getValue()))
-            .sorted()
-            .collect(Collectors.joining())
+        .filter(each -> words.contains(each.getKey()))
+        .map(each -> "\n" + resource(each.getValue()))
+        .sorted()
+        .collect(Collectors.joining());
+  }
+
+  private String helpersOf(String bodies) {
+    return helpersNamedIn(bodies)
         + (AccessHooks.areIn(build.flags())
             ? "\n"
                 + resource("accesses.cpp")
@@ -315,7 +319,7 @@ public record CppSuite(
             : "");
   }
 
-  private static String resource(String name) {
+  static String resource(String name) {
     return Resources.text(CppSuite.class, name);
   }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds arguments that pass the checks of a constructor, with the solvers of its file. */
 @NullMarked
-record ConstructorSolver(OpenLibrary library) {
+record ConstructorSolver(CLibrary library) {
   private static final int MAX_FUNCTIONS = 3;
   private static final long LEAST_MILLIS = 1_000;
   private static final long MOST_MILLIS = 3_000;
@@ -44,7 +44,7 @@ record ConstructorSolver(OpenLibrary library) {
   List<Scenario> solve(Predicate<String> isBlocked, Budget time) {
     List<Scenario> seeds = new ArrayList<>();
     for (ApiOperation each :
-        library.api.operations().stream()
+        library.api().operations().stream()
             .filter(it -> mayConstruct(it) && isBlocked.test(it.name()))
             .limit(MAX_FUNCTIONS)
             .toList()) {
@@ -63,7 +63,7 @@ record ConstructorSolver(OpenLibrary library) {
   }
 
   private Optional<ApiOperation> structureOf(ApiParameter parameter) {
-    return library.api.operations().stream()
+    return library.api().operations().stream()
         .filter(
             it ->
                 it.purpose() == ApiOperation.Purpose.LITERAL
@@ -73,7 +73,7 @@ record ConstructorSolver(OpenLibrary library) {
   }
 
   private boolean isState(ApiParameter parameter) {
-    return library.api.types().get(parameter.type()).isState();
+    return library.api().types().get(parameter.type()).isState();
   }
 
   /**
@@ -98,7 +98,7 @@ record ConstructorSolver(OpenLibrary library) {
     ApiParameter made = objects.getFirst();
     return isState(operation.result())
         || made.role() == Role.VARIABLE
-        || library.api.operations().stream()
+        || library.api().operations().stream()
             .filter(
                 it ->
                     it.result().type() == made.type()

@@ -1,5 +1,9 @@
 package org.farkas.app.project.library;
 
+import org.farkas.source.language.Language;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.function.ToLongFunction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -34,6 +38,9 @@ public final class Libraries {
   /** The share of a total budget for building and searching. */
   private static final double SHARE = 0.3;
 
+  /** In C++, the compilers take longer, and the searches of single functions add less. */
+  private static final double CPP_SHARE = 0.4;
+
   private static final long DEFAULT_MILLIS = 60_000;
   private static final long LEAST_COMPILE_MILLIS = 20_000;
 
@@ -42,14 +49,18 @@ public final class Libraries {
   private final Set<String> taken;
   private final List<StoredLibrary> unjudged;
   private final Result result;
+  private final Set<Language> storedLanguages;
+  private final boolean addsLanguages;
 
   /** The suites, and what they show. */
   public record Result(List<LibraryReport> reports, LibraryCredit credit) {}
 
-  private Libraries(LibraryContext context, LibraryOptions wishes) {
+  private Libraries(LibraryContext context, LibraryOptions wishes, boolean addsLanguages) {
+    this.addsLanguages = addsLanguages;
     this.context = context;
     this.wishes = wishes;
     this.unjudged = new ArrayList<>(StoredLibrary.in(context.layout().resolve("")));
+    this.storedLanguages = unjudged.stream().map(StoredLibrary::language).collect(Collectors.toSet());
     this.taken = new HashSet<>(context.sources().taken());
     this.result =
         new Result(
@@ -62,10 +73,15 @@ public final class Libraries {
     unjudged.forEach(it -> taken.add(it.unit()));
   }
 
-  public static Result run(LibraryContext context, LibraryOptions wishes) {
+  /**
+   * Runs the committed suites, and adds tests.
+   *
+   * @param addsLanguages whether a language without a library suite gets one
+   */
+  public static Result run(LibraryContext context, LibraryOptions wishes, boolean addsLanguages) {
     long startMillis = context.whole().nowMillis();
     try {
-      Libraries all = new Libraries(context, wishes);
+      Libraries all = new Libraries(context, wishes, addsLanguages);
       String problem =
           all.attempt("the project", all::runAll).orElse("its files no longer make a library");
       all.unjudged.forEach(it -> all.notCompared(it, problem));
@@ -129,12 +145,15 @@ public final class Libraries {
 
   private void runAll() {
     ProjectOptions options = context.options();
+    List<ModuleSource> ofC = context.candidates(Language.C);
+    List<ModuleSource> ofCpp = context.candidates(Language.CPP);
+    List<ModuleSource> candidates = Stream.concat(ofC.stream(), ofCpp.stream()).toList();
+    double share = ofCpp.size() > ofC.size() ? CPP_SHARE : SHARE;
     long millis =
         options.totalMillis().isPresent()
-            ? (long) (SHARE * options.totalMillis().getAsLong())
+            ? (long) (share * options.totalMillis().getAsLong())
             : DEFAULT_MILLIS;
     Budget time = context.time(millis);
-    List<ModuleSource> candidates = context.candidates();
     if (!context.isForThisMachine(candidates)) {
       if (isAsked()) {
         throw LibraryProgram.failure("it is built for another processor");
@@ -146,23 +165,37 @@ public final class Libraries {
     context.user().status("library", "testing through the public interface");
     boolean hurries =
         unjudged.isEmpty() && options.totalMillis().isPresent() && !options.deterministic();
-    List<LibraryFile> files =
-        LibraryFile.of(
-            candidates,
-            context,
-            hurries
-                ? context.whole().slice(Math.max(millis, LEAST_COMPILE_MILLIS))
-                : context.whole());
+    Budget compiling =
+        hurries ? context.whole().slice(Math.max(millis, LEAST_COMPILE_MILLIS)) : context.whole();
+    List<LibraryFile> files = LibraryFile.of(ofC, 0, context, compiling);
+    List<LibraryFile> cppFiles = new ArrayList<>();
+    if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
+      attempt(
+          "the C++ code",
+          () -> cppFiles.addAll(LibraryFile.of(ofCpp, slots(files), context, compiling)));
+    }
+    DebugLog.log("the libraries are compiled after %d ms", time.elapsedMillis());
     ProjectTexts texts = new ProjectTexts(context);
     long left = Math.max(millis / 3, time.remainingMillis());
-    LibraryGroups.of(
-            files.stream()
-                .filter(it -> !(it.hasMain() && context.isForCeedling(it.source())))
-                .toList(),
-            context.sources().targets())
+    ToLongFunction<List<LibraryFile>> part =
+        group -> left * slots(group) / Math.max(1, slots(files) + slots(cppFiles));
+    if (wants(Language.C)) {
+      LibraryGroups.of(
+              files.stream()
+                  .filter(it -> !(it.hasMain() && context.isForCeedling(it.source())))
+                  .toList(),
+              context.sources().targets())
+          .forEach((target, group) -> runOne(target, group, texts, part.applyAsLong(group)));
+    }
+    LibraryGroups.of(cppFiles, context.sources().targets())
         .forEach(
             (target, group) ->
-                runOne(target, group, texts, left * slots(group) / Math.max(1, slots(files))));
+                runOne(target, LibraryGroups.withNeeded(group, files), texts, part.applyAsLong(group)));
+  }
+
+  /** A folder that has library suites for one language gets none for the other by itself. */
+  private boolean wants(Language language) {
+    return addsLanguages || storedLanguages.contains(language);
   }
 
   private boolean isAsked() {
@@ -173,6 +206,7 @@ public final class Libraries {
     List<String> names = group.stream().map(it -> it.source().file().toString()).toList();
     Optional<StoredLibrary> stored =
         unjudged.stream()
+            .filter(it -> it.language() == group.getFirst().language())
             .filter(it -> !Collections.disjoint(it.header().sources(), names))
             .findFirst();
     if (stored.isEmpty() && (slots(group) == 0 || !context.options().writesSuites())) {
@@ -185,7 +219,10 @@ public final class Libraries {
             () -> {
               OpenLibrary library =
                   context.run(
-                      it -> new OpenLibrary(unit, it, wishes.fixtures(), texts, context), group);
+                      it ->
+                          it.getFirst().language() == Language.C
+                              ? new CLibrary(unit, it, wishes.fixtures(), texts, context)
+                              : new CppLibrary(unit, it, stored.map(each -> each.build().framework()), texts, context), group);
               if (stored.isPresent() || isWorthSearching(library)) {
                 result.reports.add(
                     context.run(
@@ -200,12 +237,12 @@ public final class Libraries {
 
   /** A single file needs a second suite only if its callers pass objects or callbacks. */
   private boolean isWorthSearching(OpenLibrary library) {
-    return library.api.operations().stream()
+    return library.api().operations().stream()
             .anyMatch(it -> it.purpose() == ApiOperation.Purpose.CALL)
         && (context.sources().isTree()
             || isAsked()
-            || library.api.has(ApiParameter.Role.OBJECT)
-            || library.api.has(ApiParameter.Role.CALLBACK));
+            || library.api().has(ApiParameter.Role.OBJECT)
+            || library.api().has(ApiParameter.Role.CALLBACK));
   }
 
   private String newName(String target, List<LibraryFile> group) {

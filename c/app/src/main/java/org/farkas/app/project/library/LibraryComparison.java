@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.source.language.Language;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +49,8 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
     return before.run(
         _ -> {
           ProjectTexts texts = new ProjectTexts(after);
-          Optional<OpenLibrary> old = open(before, texts, functions);
-          Optional<OpenLibrary> current = old.isEmpty() ? old : open(after, texts, functions);
+          Optional<CLibrary> old = open(before, texts, functions);
+          Optional<CLibrary> current = old.isEmpty() ? old : open(after, texts, functions);
           // Other stubs or prototypes would invent a difference.
           return current.isEmpty()
                   || !surroundings(old.orElseThrow()).equals(surroundings(current.get()))
@@ -62,25 +63,25 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
         functions);
   }
 
-  private static List<Object> surroundings(OpenLibrary library) {
+  private static List<Object> surroundings(CLibrary library) {
     return List.of(
         library.replacements,
         library.exposed.prototypes(),
-        library.api.fakes().stream().filter(FakeFunction::isStub).toList());
+        library.api().fakes().stream().filter(FakeFunction::isStub).toList());
   }
 
-  private static Optional<OpenLibrary> open(
+  private static Optional<CLibrary> open(
       LibraryContext context, ProjectTexts texts, Set<String> functions) throws IOException {
-    List<ModuleSource> sources = context.candidates();
+    List<ModuleSource> sources = context.candidates(Language.C);
     if (context.isForThisMachine(sources)) {
       for (List<LibraryFile> group :
           LibraryGroups.of(
-                  LibraryFile.of(sources, context, context.whole()), context.sources().targets())
+                  LibraryFile.of(sources, 0, context, context.whole()), context.sources().targets())
               .values()) {
         if (group.stream()
             .anyMatch(it -> !Collections.disjoint(it.symbols().defined(), functions))) {
           Files.createDirectories(context.tests());
-          return Optional.of(new OpenLibrary("library_calls", group, List.of(), texts, context));
+          return Optional.of(new CLibrary("library_calls", group, List.of(), texts, context));
         }
       }
     }
@@ -89,14 +90,14 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
 
   /** The number of a failing allocation or callback may mean another one in the new version. */
   private static SequencedMap<String, LibraryTest> search(
-      OpenLibrary old, ProjectTexts texts, Set<String> functions, long millis) throws IOException {
+      CLibrary old, ProjectTexts texts, Set<String> functions, long millis) throws IOException {
     LibrarySeeds seeds = new LibrarySeeds(old, texts);
     Path engine = old.engine();
     SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
     for (LibraryTest each :
         LibrarySearch.run(
                 engine,
-                old.api,
+                old.api(),
                 seeds.request(
                     seeds.slotsOf(_ -> true),
                     new BitSet(),
@@ -127,7 +128,7 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
   }
 
   private static Optional<LibraryComparison> compare(
-      OpenLibrary old, OpenLibrary current, SequencedMap<String, LibraryTest> tests) {
+      CLibrary old, CLibrary current, SequencedMap<String, LibraryTest> tests) {
     Draft printed = withHeader(old.print(tests));
     Set<String> passed = new LibraryTrial(old, printed).run(printed).slots().keySet();
     Draft suite = withHeader(current.print(new LinkedHashMap<>())).with(printed.text());
@@ -142,7 +143,7 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
           && !outcome.differences().isEmpty()
           && !outcome.differences().getFirst().what().contains("farkas_free_blocks")) {
         others.remove(name);
-        String calls = TestStatements.of(old.api, LibraryTest.unchecked(test.scenario()), false);
+        String calls = TestStatements.of(old.api(), LibraryTest.unchecked(test.scenario()), false);
         failures.add(
             new Failure(
                 test.function(),

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.source.language.Language;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public record LibraryContext(
     ScratchFolder folder)
     implements AutoCloseable {
   /**
-   * The C files of a project that may be linked, with all their flags.
+   * The files of a project that may be linked, with all their flags.
    *
    * @param measured whether a file with an absolute path is in scope
    * @param taken the names of the project's modules and their suites
@@ -75,8 +76,10 @@ public record LibraryContext(
     return of(source).general().format().filter(it -> it.name().equals("unity")).isPresent();
   }
 
-  List<ModuleSource> candidates() {
-    return LibraryGroups.candidates(sources.files.get(), sources.targets);
+  List<ModuleSource> candidates(Language language) {
+    return LibraryGroups.candidates(
+        sources.files.get().stream().filter(it -> Language.of(it.file()) == language).toList(),
+        sources.targets);
   }
 
   boolean isForThisMachine(List<ModuleSource> all) {

@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import org.farkas.source.language.Language;
+import org.farkas.library.text.TestTitles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -49,7 +51,7 @@ record LibraryFaults(OpenLibrary library) {
       Pattern.compile("__SANITIZE_ADDRESS__|address_sanitizer");
 
   private String program() {
-    return ProjectLayout.TESTS + "/findings_" + library.unit + ".c";
+    return ProjectLayout.TESTS + "/findings_" + library.unit + (library.language == Language.C ? ".c" : ".cpp");
   }
 
   private String scenarios() {
@@ -70,14 +72,14 @@ record LibraryFaults(OpenLibrary library) {
         .forEach(
             it ->
                 tests.put(
-                    it.function().replace(' ', '_') + "_" + it.scenario().id().substring(0, 6),
+                    TestTitles.identifier(it.function()) + "_" + it.scenario().id().substring(0, 6),
                     it));
     if (tests.isEmpty()) {
       return List.of();
     }
     String text = library.printCalls(tests);
     Map<String, FaultRun> runs =
-        FaultRun.of(library.buildChecked(LibraryTrial.CHECKED_HEAP + text));
+        FaultRun.of(library.buildChecked(text));
     Map<SourceSpan, RankedFinding> best = new TreeMap<>();
     Map<RankedFinding, LibraryTest> shownBy = new HashMap<>();
     tests.forEach(
@@ -101,8 +103,8 @@ record LibraryFaults(OpenLibrary library) {
 
   private boolean fits(Scenario.Operation step) {
     return library
-        .api
-        .operation(step.name())
+        .api()
+        .operation(step)
         .filter(
             it ->
                 it.parameters().stream()
@@ -162,8 +164,7 @@ record LibraryFaults(OpenLibrary library) {
                     rank(
                         test.scenario().operations(),
                         run.kind(),
-                        (run.afterCallback() && !library.hasAllItsCode())
-                            || library.hasStubVariables()),
+                        library.mayBlameStubs(run.afterCallback())),
                     test.function(),
                     ReportBuilder.LIBRARY
                         + "finding_"
@@ -185,7 +186,7 @@ record LibraryFaults(OpenLibrary library) {
             .summaryStatistics();
     List<Purpose> purposes =
         steps.stream()
-            .flatMap(it -> library.api.operation(it.name()).stream())
+            .flatMap(it -> library.api().operation(it).stream())
             .map(ApiOperation::purpose)
             .toList();
     if (Math.max(numbers.getMax(), -numbers.getMin()) >= EXTREME) {
@@ -194,7 +195,7 @@ record LibraryFaults(OpenLibrary library) {
       return Rank.STUB;
     } else if (purposes.contains(Purpose.FAIL_ALLOCATION)) {
       // A library may demand an allocator that never fails.
-      return library.api.fakes().stream()
+      return library.api().fakes().stream()
               .anyMatch(
                   it ->
                       it.kind() == FakeFunction.Kind.ALLOCATE

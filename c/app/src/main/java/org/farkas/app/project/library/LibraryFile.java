@@ -39,8 +39,8 @@ record LibraryFile(
     Optional<MeasuredSource> measured,
     LibraryObject compiled) {
 
-  /** Compiles each file once. */
-  static List<LibraryFile> of(List<ModuleSource> sources, LibraryContext context, Budget time) {
+  /** Compiles each file once. Their slots start at some number. */
+  static List<LibraryFile> of(List<ModuleSource> sources, int firstSlot, LibraryContext context, Budget time) {
     List<Optional<MeasuredSource>> read =
         context.map(
             sources,
@@ -50,11 +50,11 @@ record LibraryFile(
                 return MeasuredSource.read(
                     new MeasuredSource.Request(
                         context.root().resolve(it.file()),
-                        Language.C,
-                        absoluteFlags(it, context),
+                        Language.of(it.file()),
+                        checkedFlags(it, context),
                         context.of(it).general().criterion().onRequest(),
                         context.sources().measured(),
-                        context.options().writesSuites(),
+                        context.options().writesSuites() && Language.of(it.file()) == Language.C,
                         context.options().writesSuites()
                             && context.of(it).general().work().strengthen()),
                     context.newFolder());
@@ -62,7 +62,7 @@ record LibraryFile(
             });
     List<Optional<LibraryObject.Marked>> marks = new ArrayList<>();
     for (Optional<MeasuredSource> each : read) {
-      int first = marks.stream().flatMap(Optional::stream).mapToInt(it -> it.marks().slots()).sum();
+      int first = firstSlot + marks.stream().flatMap(Optional::stream).mapToInt(it -> it.marks().slots()).sum();
       marks.add(
           each.map(it -> new LibraryObject.Marked(it.model(), new HitMarks(it.model()), first)));
     }
@@ -108,8 +108,20 @@ record LibraryFile(
         .toList();
   }
 
+  /** The standard library of C++ checks its preconditions, such as that of an index. */
+  static List<String> checkedFlags(ModuleSource source, LibraryContext context) {
+    return Stream.concat(
+            absoluteFlags(source, context).stream(),
+            Stream.of("-D_GLIBCXX_ASSERTIONS").filter(_ -> Language.of(source.file()) == Language.CPP))
+        .toList();
+  }
+
+  Language language() {
+    return Language.of(source.file());
+  }
+
   static ClangFlags flags(ModuleSource source, LibraryContext context) {
-    return ClangFlags.withToolchain(Language.C, absoluteFlags(source, context));
+    return ClangFlags.withToolchain(Language.of(source.file()), absoluteFlags(source, context));
   }
 
   private static Set<Path> headersIn(String preprocessed) {
@@ -118,7 +130,7 @@ record LibraryFile(
         .results()
         .filter(it -> !LineMarkers.isSystem(it))
         .map(LineMarkers::fileName)
-        .filter(it -> it.endsWith(".h"))
+        .filter(it -> it.matches(".*\\.(h(h|pp|xx)?|[it]pp)"))
         .distinct()
         .map(it -> ProjectFiles.real(Path.of(it)))
         .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -129,6 +141,6 @@ record LibraryFile(
   }
 
   boolean hasMain() {
-    return symbols().defined().contains("farkas_other_main");
+    return symbols().strong().stream().anyMatch(it -> it.matches("(_Z17)?farkas_other_main.*"));
   }
 }

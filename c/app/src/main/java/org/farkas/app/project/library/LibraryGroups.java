@@ -66,6 +66,21 @@ final class LibraryGroups {
     return groups;
   }
 
+  /** The files of a C++ library, and after them the C files that they need. */
+  static List<LibraryFile> withNeeded(List<LibraryFile> own, List<LibraryFile> ofC) {
+    List<LibraryFile> all = new ArrayList<>(own);
+    for (int count = 0; count < all.size(); ) {
+      count = all.size();
+      for (LibraryFile each : ofC) {
+        if (share(all, SymbolTable.Linkage::needed, List.of(each))
+            && !share(all, SymbolTable.Linkage::strong, List.of(each))) {
+          all.add(each);
+        }
+      }
+    }
+    return all;
+  }
+
   private static boolean share(
       List<LibraryFile> files,
       Function<SymbolTable.Linkage, Set<String>> symbols,

@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import org.farkas.frontend.clang.MeasuredSource;
+import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +33,9 @@ final class LibraryMutants {
   /** For each second of the library search, direct tests can deal with about so many mutants. */
   private static final int RETURNED_PER_SECOND = 40;
 
-  private final List<Mutant> all = new ArrayList<>();
+  /** For each mutant, its function. */
+  private final List<String> owners = new ArrayList<>();
+
   private final BitSet wanted = new BitSet();
   private final BitSet killed = new BitSet();
   private final BitSet survivors = new BitSet();
@@ -51,11 +55,12 @@ final class LibraryMutants {
     LibraryContext context = library.context;
     List<Integer> starts = new ArrayList<>(List.of(0));
     for (LibraryFile each : library.files) {
-      each.measured().stream()
-          .flatMap(it -> it.mutants().stream())
-          .map(Change::mutant)
-          .forEach(mutants.all::add);
-      starts.add(mutants.all.size());
+      UnaryOperator<String> names =
+          each.compiled().marked().map(LibraryObject.Marked::qualifiedNames).orElse(it -> it);
+      for (Change change : each.measured().map(MeasuredSource::mutants).orElse(List.of())) {
+        mutants.owners.add(names.apply(change.mutant().function()));
+      }
+      starts.add(mutants.owners.size());
     }
     Budget time =
         context.options().deterministic()
@@ -69,7 +74,7 @@ final class LibraryMutants {
                     .compile(library, i, starts.get(i), starts.get(i + 1), functions, time)
                     .orElse(library.files.get(i).compiled().object()));
     if (!mutants.wanted.isEmpty()) {
-      library.program.addMutants(objects);
+      library.program().addMutants(objects);
     }
     return mutants;
   }
@@ -78,7 +83,7 @@ final class LibraryMutants {
       OpenLibrary library, int file, int first, int end, Predicate<String> functions, Budget time)
       throws IOException {
     int[] own =
-        IntStream.range(first, end).filter(i -> functions.test(all.get(i).function())).toArray();
+        IntStream.range(first, end).filter(i -> functions.test(owners.get(i))).toArray();
     Optional<Path> object =
         own.length == 0
             ? Optional.empty()
@@ -135,7 +140,7 @@ final class LibraryMutants {
 
   private Map<String, Long> byFunction(BitSet some) {
     return some.stream()
-        .mapToObj(all::get)
-        .collect(Collectors.groupingBy(Mutant::function, TreeMap::new, Collectors.counting()));
+        .mapToObj(owners::get)
+        .collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting()));
   }
 }

@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import org.farkas.model.DecisionModel;
+import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,34 +43,27 @@ final class LibraryRecord {
       copy.entries().addAll(each.entries());
       each.all(SuiteRecord.Fact.DELETED).forEach(it -> copy.add(SuiteRecord.Fact.DELETED, it));
     }
-    library.exposed.functions().stream()
-        .filter(
-            it ->
-                library.files.stream()
-                    .noneMatch(
-                        file ->
-                            file.symbols().defined().contains(it.name())
-                                && !library.context.isMeasured(file.source())))
-        .forEach(it -> section(it.spelling()));
+    library.functions().forEach(this::section);
     library
         .marks()
-        .map(LibraryObject.Marked::model)
         .forEach(
-            model -> {
+            file -> {
+              DecisionModel model = file.model();
+              UnaryOperator<String> names = file.qualifiedNames();
               Map<String, ContentHash> hashes = new HashMap<>();
               model
                   .decisions()
                   .forEach(
                       it ->
                           hashes
-                              .computeIfAbsent(it.function(), _ -> new ContentHash())
+                              .computeIfAbsent(names.apply(it.function()), _ -> new ContentHash())
                               .add(it.text().replaceAll("\\s", "")));
               model
                   .switches()
                   .forEach(
                       it ->
                           hashes
-                              .computeIfAbsent(it.function(), _ -> new ContentHash())
+                              .computeIfAbsent(names.apply(it.function()), _ -> new ContentHash())
                               .add(it.cases().stream().map(SwitchInfo.CaseLabel::text).toList()));
               hashes.forEach(
                   (function, hash) ->

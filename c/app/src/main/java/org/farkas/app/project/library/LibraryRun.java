@@ -132,7 +132,7 @@ final class LibraryRun {
     context.map(
         List.<LibraryContext.Task<LibraryCredit, Boolean>>of(
             it -> it.findings().addAll(new LibraryFaults(library).confirm(faults)),
-            it -> new ReachedStates(library, trial.plainObjects).record(added, slots, it.calls())),
+            it -> library instanceof CLibrary ofC && new ReachedStates(ofC, trial.plainObjects).record(added, slots, it.calls())),
         task -> optional(task, credit));
     slots.keySet().forEach(into::pass);
     changes.stream()
@@ -194,7 +194,7 @@ final class LibraryRun {
     Map<String, LibraryTest> runs = new HashMap<>();
     LibrarySearch.run(
             engine,
-            library.api,
+            library.api(),
             seeds.replay(known.stream().flatMap(it -> record.scenarioOf(it).stream()).toList()))
         .tests()
         .forEach(it -> runs.put(callsOf(it.scenario()), it));
@@ -228,7 +228,7 @@ final class LibraryRun {
   /** Whether a result has a variable depends on its checks. */
   private static String callsOf(Scenario scenario) {
     return scenario.operations().stream()
-            .map(it -> it.name() + it.times() + new TreeMap<>(it.arguments()))
+            .map(it -> it.name() + it.overload() + it.times() + new TreeMap<>(it.arguments()))
             .toList()
         + ""
         + new TreeMap<>(scenario.objects());
@@ -252,7 +252,7 @@ final class LibraryRun {
     LibrarySearch.Result found =
         LibrarySearch.run(
             engine,
-            library.api,
+            library.api(),
             seeds.request(
                 open(wanted), mutants.unreached(), needsTest, record.scenarios(), millis));
     add(found);
@@ -261,7 +261,7 @@ final class LibraryRun {
     Set<String> builders = found.builders();
     ToIntFunction<String> openSlots = name -> open(seeds.slotsOf(name::equals)).cardinality();
     List<Scenario> solved =
-        new ConstructorSolver(library)
+        !(library instanceof CLibrary ofC) ? List.of() : new ConstructorSolver(ofC)
             .solve(
                 name ->
                     needsTest.test(name)
@@ -275,7 +275,7 @@ final class LibraryRun {
       found =
           LibrarySearch.run(
               engine,
-              library.api,
+              library.api(),
               seeds.request(
                   wanted,
                   mutants.unreached(),
@@ -286,7 +286,7 @@ final class LibraryRun {
       add(found);
       mutants.take(found);
     }
-    blockingType = library.api.mostNeeded(found.unmade(), openSlots).orElse("");
+    blockingType = library.api().mostNeeded(found.unmade(), openSlots).orElse("");
     return Stream.concat(unseen.stream(), mutants.weaklyTested().stream()).distinct().toList();
   }
 
@@ -349,7 +349,7 @@ final class LibraryRun {
   private void add(LibrarySearch.Result found) {
     Set<String> taken = new HashSet<>(suite.text().words());
     SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
-    List<String> order = library.api.operations().stream().map(ApiOperation::name).toList();
+    List<String> order = library.api().operations().stream().map(ApiOperation::name).toList();
     for (LibraryTest each :
         found.tests().stream()
             .map(it -> it.about(it.function()))

@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import java.util.function.UnaryOperator;
+import org.farkas.library.engine.LibraryObject;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -39,15 +41,16 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
         .marks()
         .forEach(
             file -> {
+              UnaryOperator<String> names = file.qualifiedNames();
               BitSet own =
                   file.marks()
                       .slotsOf(
                           file.model().decisions().stream()
-                              .filter(it -> functions.test(it.function()))
+                              .filter(it -> functions.test(names.apply(it.function())))
                               .map(Decision::id)
                               .collect(Collectors.toSet()),
                           file.model().switches().stream()
-                              .filter(it -> functions.test(it.function()))
+                              .filter(it -> functions.test(names.apply(it.function())))
                               .map(SwitchInfo::id)
                               .collect(Collectors.toSet()));
               existing.ifPresent(
@@ -93,11 +96,11 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
         wanted,
         mutants,
         needsTest,
-        Stream.concat(own.strings.stream(), library.examples.strings.stream())
+        Stream.concat(own.strings.stream(), library.examples().strings.stream())
             .filter(it -> !it.isEmpty() && it.length() <= MAX_WORD)
             .distinct()
             .toList(),
-        Stream.of(given, library.examples.strings.stream(), texts.samples())
+        Stream.of(given, library.examples().strings.stream(), texts.samples())
             .flatMap(it -> it)
             .filter(it -> !it.isEmpty())
             .distinct()
@@ -105,13 +108,13 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
             .toList(),
         Stream.concat(
                 stored,
-                library.examples.orders.stream()
+                library.callOrders()
                     .map(it -> LibrarySearch.scenario(it, new LinkedHashMap<>())))
             .toList());
   }
 
   private int slots() {
-    return library.marks().mapToInt(it -> it.firstSlot() + it.marks().slots()).max().orElse(0);
+    return library.marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
   }
 
   /** Without time for a search, the engine prints what each seed shows. */

@@ -81,9 +81,15 @@ final class LibraryTrial {
                       .store(new OutputFile(Draft.name(it), it.content(), false)));
       SuiteCompiler compiler =
           new SuiteCompiler(
-              _ ->
-                  toolchain.command(
-                      toolchain.gcc().orElseGet(toolchain::clang).toString(), List.of()),
+              language -> {
+                BuildToolchain own =
+                    library.files.stream()
+                        .filter(it -> it.language() == language)
+                        .map(it -> it.flags().toolchain())
+                        .findFirst()
+                        .orElse(toolchain);
+                return own.command(own.gcc().orElseGet(own::clang).toString(), List.of());
+              },
               Optional.of(toolchain),
               build,
               SuiteCompiler.Variant.PLAIN,
@@ -143,7 +149,7 @@ final class LibraryTrial {
                       .build()
                       .withObjects(
                           instrumented
-                              ? library.program.meter(left.words()::contains)
+                              ? library.program().meter(left.words()::contains)
                               : plainObjects,
                           instrumented),
                   suite.others())

@@ -2,233 +2,91 @@ package org.farkas.app.project.library;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.GenerateOptions;
-import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
-import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.base.DebugLog;
-import org.farkas.emit.LinkedSuite;
-import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.emit.request.OtherFile;
-import org.farkas.frontend.clang.HeaderDeclarations;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.BuildToolchain;
-import org.farkas.job.output.OutputFile;
-import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
-import org.farkas.library.api.PlainTypes;
 import org.farkas.library.api.UsageExamples;
-import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.text.LibraryTest;
-import org.farkas.library.text.SupportText;
-import org.farkas.library.text.TestStatements;
-import org.farkas.replay.trial.SuiteBuild;
-import org.farkas.source.FunctionInfo;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
 /** A library that is linked, with its interface and the form of its suite. */
 @NullMarked
-final class OpenLibrary {
+abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   final String unit;
   final List<LibraryFile> files;
   final LibraryContext context;
   final GenerateOptions options;
-  final LibraryProgram program;
-  final UsageExamples examples;
-  final PublicInterface exposed;
   final BuildToolchain toolchain;
-  LibraryApi api;
+  final Language language;
 
-  private final List<FunctionInfo> fixtures = new ArrayList<>();
-  private final List<FunctionInfo> missing = new ArrayList<>();
-  final Map<String, String> replacements = new TreeMap<>();
-  private final StringBuilder variables = new StringBuilder();
-  private final Optional<TestFramework> framework;
-
-  /** Whether the suite can redirect the calls of the library. */
-  private final boolean redirects;
-
-  OpenLibrary(
-      String unit,
-      List<LibraryFile> own,
-      List<LibraryOptions.Fixture> given,
-      ProjectTexts texts,
-      LibraryContext context)
-      throws IOException {
+  OpenLibrary(String unit, List<LibraryFile> own, LibraryContext context) {
     this.unit = unit;
     this.context = context;
     this.files = new ArrayList<>(own);
     this.options = context.of(own.getFirst().source()).general();
     this.toolchain = own.getFirst().flags().toolchain();
-    this.framework =
-        options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
-    this.redirects = !context.isForCeedling(own.getFirst().source());
-    this.exposed = PublicInterface.of(own, texts.installedHeaders(), context);
-    for (LibraryOptions.Fixture each : given) {
-      addFixture(each);
-    }
-    findExternals();
-    this.program =
-        new LibraryProgram(
-            files.stream().map(LibraryFile::compiled).toList(), replacements, context.newFolder());
-    this.examples =
-        new UsageExamples(
-            exposed.functions().stream().map(FunctionInfo::spelling).collect(Collectors.toSet()),
-            exposed.declared().constants().keySet());
-    texts.callers().forEach(examples::read);
-    this.api = api(true);
-    DebugLog.log("%s has %d operations from %s", unit, api.operations().size(), exposed.headers());
+    this.language = own.getFirst().language();
   }
 
-  private HeaderDeclarations declarations(LibraryFile file) throws IOException {
-    return HeaderDeclarations.read(
-        context.root().resolve(file.source().file()), file.flags().original());
-  }
+  abstract LibraryApi api();
 
-  private void addFixture(LibraryOptions.Fixture fixture) throws IOException {
-    Predicate<LibraryFile> holds = it -> it.source().file().equals(fixture.file());
-    if (files.stream().noneMatch(holds)) {
-      files.add(
-          LibraryFile.unmarked(
-              new ModuleSource("", fixture.file(), files.getFirst().source().flags()), context));
-    }
-    fixtures.add(
-        declarations(files.stream().filter(holds).findFirst().orElseThrow()).functions().stream()
-            .filter(it -> it.name().equals(fixture.function()) && !it.fileLocal())
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    LibraryProgram.failure(
-                        "%s has no external function %s; correct the fixtures"
-                            .formatted(fixture.file(), fixture.function()))));
-  }
+  abstract LibraryProgram program();
 
-  /** A function that the project declares gets a stub, and such a variable is zero. */
-  private void findExternals() throws IOException {
-    Set<String> known =
-        files.stream()
-            .flatMap(it -> it.symbols().defined().stream())
-            .collect(Collectors.toCollection(HashSet::new));
-    for (LibraryFile file : files) {
-      List<String> symbols =
-          file.symbols().needed().stream()
-              .filter(it -> !Externals.isHarmless(it))
-              .filter(known::add)
-              .toList();
-      symbols.forEach(
-          it ->
-              replacements.put(
-                  it,
-                  redirects || Externals.isAllocator(it)
-                      ? Externals.replacement(it)
-                      : Externals.UNEXPECTED));
-      if (symbols.stream().map(Externals::replacement).anyMatch(Externals.UNEXPECTED::equals)) {
-        HeaderDeclarations declared = declarations(file);
-        declared.functions().stream()
-            .filter(
-                it ->
-                    symbols.contains(it.name())
-                        && Externals.replacement(it.name()).equals(Externals.UNEXPECTED)
-                        && PlainTypes.of(it.type(), false).isPresent())
-            .forEach(missing::add);
-        for (String name : symbols.stream().filter(declared.variables()::containsKey).toList()) {
-          replacements.remove(name);
-          long bytes = declared.variables().getOrDefault(name, 0L);
-          if (bytes > 0) {
-            variables.append(
-                "char stub_%1$s[%2$d] __asm__(\"%1$s\") __attribute__((aligned(16)));\n"
-                    .formatted(name, bytes));
-          }
-        }
-      }
-    }
-    missing.forEach(it -> replacements.remove(it.name()));
-  }
+  abstract UsageExamples examples();
 
-  /** Functions whose inputs the user restricts are left to their own searches. */
-  private boolean isUnrestricted(FunctionInfo function) {
-    return files.stream()
-        .filter(it -> it.symbols().defined().contains(function.name()))
-        .map(it -> context.of(it.source()).of(function.name()))
-        .allMatch(
-            it ->
-                it.precondition().isEmpty()
-                    && it.strategy().name().equals(options.strategy().name())
-                    && it.shapes().equals(ShapeOptions.DEFAULT)
-                    && it.source().entries().preparations().optionsOf(function.name()).stream()
-                        .allMatch(each -> each.setup().isEmpty()));
-  }
+  /** The calls of the project's tests and examples. */
+  abstract Stream<List<Scenario.Operation>> callOrders();
 
-  private LibraryApi api(boolean withInline) {
-    return LibraryApi.of(
-        new LibraryApi.Request(
-            exposed.functions().stream()
-                .filter(it -> (withInline || !it.fileLocal()) && isUnrestricted(it))
-                .toList(),
-            fixtures,
-            missing,
-            replacements.values(),
-            exposed.declared(),
-            examples,
-            redirects));
-  }
+  /** The functions of the interface that need tests, even without a decision. */
+  abstract Stream<String> functions();
 
-  private SupportText support(UnaryOperator<Path> spelling) {
-    return new SupportText(
-        api,
-        exposed.preamble(spelling, fixtures) + variables,
-        !replacements.keySet().stream().allMatch(Externals::isAllocator));
-  }
+  /** Links the search. */
+  abstract Path engine() throws IOException;
+
+  /** Prints tests, which are given by their names without {@code test_}. */
+  abstract Draft print(SequencedMap<String, LibraryTest> tests);
+
+  /** A program that makes the calls of some tests without any check, with one byte in each char. */
+  abstract String printCalls(SequencedMap<String, LibraryTest> tests);
+
+  /** Builds such a program with sanitizers, which also guard the arguments. */
+  abstract Path buildChecked(String calls) throws IOException;
+
+  /** Whether a fault may be due to a stub, after a callback or stub has answered or without that. */
+  abstract boolean mayBlameStubs(boolean afterCallback);
 
   Stream<LibraryObject.Marked> marks() {
     return files.stream().flatMap(it -> it.compiled().marked().stream());
   }
 
-  /** Links the search. */
-  Path engine() throws IOException {
-    for (boolean withInline : List.of(true, false)) {
-      api = withInline ? api : api(false);
-      Optional<Path> engine =
-          program.engine(
-              support(it -> it).thunks(), files.getFirst().flags().original(), toolchain);
-      if (engine.isPresent()) {
-        return engine.get();
-      }
-    }
-    throw LibraryProgram.failure("its headers define code that calls the system");
+  /** Functions whose inputs the user restricts are left to their own searches. */
+  final boolean isUnrestricted(String function, Stream<LibraryFile> definers) {
+    return definers
+        .map(it -> context.of(it.source()).of(function))
+        .allMatch(
+            it ->
+                it.precondition().isEmpty()
+                    && it.strategy().name().equals(options.strategy().name())
+                    && it.shapes().equals(ShapeOptions.DEFAULT)
+                    && it.source().entries().preparations().optionsOf(function).stream()
+                        .allMatch(each -> each.setup().isEmpty()));
   }
 
-  /** The header that leads the library's calls of the system to the suite, if it needs one. */
-  Optional<OutputFile> stubHeader() {
-    return Optional.of(
-            Draft.file(
-                "stubs_" + unit + ".h",
-                "/* Compile each file of the library with -include and this header. Written by"
-                    + " Farkas. */\n"
-                    + Externals.aliases(replacements)
-                    + "__attribute__((weak)) int farkas_needs_stub_header;\n"))
-        .filter(_ -> redirects && !replacements.isEmpty());
-  }
-
-  private List<String> suiteFlags(LibraryFile file) {
+  final List<String> suiteFlags(LibraryFile file) {
     return Stream.concat(
             FlagPaths.rebased(
                 FlagPaths.within(file.flags().forSuites(), context.root()),
@@ -239,134 +97,16 @@ final class OpenLibrary {
         .toList();
   }
 
-  private boolean hasEqualFlags() {
-    return files.stream().map(this::suiteFlags).distinct().count() == 1;
+  /** The path of a file from the tests folder. */
+  final String pathOf(LibraryFile file) {
+    return context.tests().relativize(context.root().resolve(file.source().file())).toString();
   }
 
-  private LinkedSuite suite(SequencedMap<String, LibraryTest> tests) {
-    List<String> first = suiteFlags(files.getFirst());
-    boolean alike = hasEqualFlags();
-    List<OtherFile> others = new ArrayList<>();
-    for (LibraryFile file : files) {
-      List<String> flags = new ArrayList<>(alike ? List.of() : suiteFlags(file));
-      stubHeader().ifPresent(it -> flags.addAll(List.of("-I.", "-include", Draft.name(it))));
-      flags.addAll(file.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
-      others.add(
-          OtherFile.behind(
-              others,
-              context.tests().relativize(context.root().resolve(file.source().file())).toString(),
-              flags));
-    }
-    SupportText support = support(context.tests()::relativize);
-    String guard =
-        stubHeader()
-            .map(
-                it ->
-                    "/* Without %s, the library would call the real system. */\nextern int farkas_needs_stub_header;\nint *farkas_stub_header = &farkas_needs_stub_header;\n\n"
-                        .formatted(Draft.name(it)))
-            .orElse("");
-    return new LinkedSuite(
-        unit,
-        framework,
-        support.preamble(),
-        guard + support.forSuite(List.copyOf(tests.values())),
-        support.resets(),
-        others,
-        first);
+  final Optional<LibraryFile> fileAt(Path fromRoot) {
+    return files.stream().filter(it -> it.source().file().equals(fromRoot)).findFirst();
   }
 
-  /** A program that makes the calls of some tests without any check, with one byte in each char. */
-  String printCalls(SequencedMap<String, LibraryTest> tests) {
-    return asBytes(
-        suite(tests)
-            .findings(
-                tests.entrySet().stream()
-                    .map(
-                        it ->
-                            new LinkedSuite.Body(
-                                it.getKey(),
-                                TestStatements.of(
-                                    api, LibraryTest.unchecked(it.getValue().scenario()), false),
-                                true))
-                    .toList()));
-  }
-
-  /** Builds such a program with some form of the library. */
-  Path build(String calls, List<String> objects) throws IOException {
-    return program.link(
-        LibraryObject.plain(calls, flagsOfCalls(), context.newFolder()), objects, toolchain);
-  }
-
-  /** The same with sanitizers, which also guard the arguments. */
-  Path buildChecked(String calls) throws IOException {
-    Path file =
-        Files.writeString(
-            context.newFolder().resolve("calls.c"), calls, StandardCharsets.ISO_8859_1);
-    return program.link(
-        LibraryObject.compile(file, flagsOfCalls(), file.resolveSibling("calls.o")).object(),
-        program.meter(_ -> true),
-        toolchain);
-  }
-
-  private List<String> flagsOfCalls() {
-    return Stream.concat(
-            files.getFirst().flags().original().stream(),
-            Stream.of("-iquote", context.tests().toString(), "-DFARKAS_SECONDS=2"))
-        .toList();
-  }
-
-  /** Whether no function of the project is a stub. */
-  boolean hasAllItsCode() {
-    return missing.isEmpty();
-  }
-
-  boolean hasStubVariables() {
-    return !variables.isEmpty();
-  }
-
-  private static String asBytes(String text) {
+  static String asBytes(String text) {
     return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-  }
-
-  /** Prints tests, which are given by their names without {@code test_}. */
-  Draft print(SequencedMap<String, LibraryTest> tests) {
-    LinkedSuite suite = suite(tests);
-    boolean checksLeaks =
-        redirects
-            && (replacements.keySet().stream().anyMatch(Externals::isAllocator)
-                || api.has(FakeFunction.Kind.ALLOCATE));
-    SequencedMap<String, String> texts =
-        suite.files(
-            tests.entrySet().stream()
-                .map(
-                    it ->
-                        new LinkedSuite.Body(
-                            it.getKey(),
-                            TestStatements.of(api, it.getValue(), checksLeaks),
-                            it.getValue().keepsState()))
-                .toList());
-    texts.replaceAll((_, text) -> asBytes(text));
-    SuiteBuild build =
-        SuiteBuild.of(
-                suite.request(),
-                Optional.empty(),
-                List.copyOf(texts.keySet()),
-                framework,
-                context.tests())
-            .with(toolchain);
-    return new Draft(
-        new SuiteText(texts),
-        hasEqualFlags()
-            ? build
-            : build.withParts(
-                build.parts().stream()
-                    .map(
-                        it ->
-                            build.ownParts().contains(it)
-                                ? new SuiteBuild.Part(it.source(), build.flagsOf(it))
-                                : it)
-                    .toList(),
-                false),
-        stubHeader().stream().toList());
   }
 }

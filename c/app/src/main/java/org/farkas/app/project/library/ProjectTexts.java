@@ -31,13 +31,13 @@ final class ProjectTexts {
   private static final int MAX_SAMPLE_BYTES = 1200;
   private static final Pattern OF_USERS =
       Pattern.compile("(?i)(.*/)?(\\w*(example|sample|demo|fuzz|corpus|data)\\w*/.*|readme[^/]*)");
-  private static final Pattern CODE = Pattern.compile("(?i).*(\\.(c|h|cc|cpp|toml)|readme[^/]*)");
+  private static final Pattern CODE = Pattern.compile("(?i).*(\\.([ch](c|h|pp|xx)?|toml)|readme[^/]*)");
   private static final Pattern BUILD =
       Pattern.compile("(.*/)?(CMakeLists\\.txt|meson\\.build|(GNUm|M|m)akefile(\\.am)?)");
   private static final Pattern INSTALLS =
       Pattern.compile(
           "(?i)(?:install\\s*\\(\\s*FILES|PUBLIC_HEADERS?|install_headers)[^)]*+|(?:include_HEADERS|\\$\\(INSTALL).*+");
-  private static final Pattern HEADER = Pattern.compile("[\\w-]++\\.h\\b");
+  private static final Pattern HEADER = Pattern.compile("[\\w-]++\\.h(h|pp|xx)?\\b");
 
   private final Path root;
   private final boolean usesTests;
@@ -89,6 +89,11 @@ final class ProjectTexts {
         .flatMap(it -> HEADER.matcher(it.group()).results())
         .map(MatchResult::group)
         .collect(Collectors.toSet());
+  }
+
+  /** Named from the root. */
+  List<Path> headers() {
+    return files.stream().filter(it -> HEADER.matcher(String.valueOf(it.getFileName())).matches()).toList();
   }
 
   List<String> callers() {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * @param plainObjects in the order of the files
  */
 @NullMarked
-record ReachedStates(OpenLibrary library, List<String> plainObjects) {
+record ReachedStates(CLibrary library, List<String> plainObjects) {
   private static final int MAX_TESTS = 100;
 
   /** Returns whether there was anything to record. The slots are those of all passing tests. */

@@ -272,7 +272,7 @@ public final class TranslationUnit implements AutoCloseable {
   }
 
   /** The base specifiers of a class, also of an instance of a template. */
-  List<CXCursor> bases(CXType type) {
+  public List<CXCursor> bases(CXType type) {
     return fieldCollector.collectBases(type);
   }
 

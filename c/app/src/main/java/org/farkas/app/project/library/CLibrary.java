@@ -1,0 +1,358 @@
+package org.farkas.app.project.library;
+
+import org.farkas.source.language.Language;
+import org.farkas.testcase.scenario.Scenario;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.FlagPaths;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.committed.text.SuiteText;
+import org.farkas.app.project.kept.Draft;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.DebugLog;
+import org.farkas.emit.LinkedSuite;
+import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.emit.request.OtherFile;
+import org.farkas.frontend.clang.HeaderDeclarations;
+import org.farkas.frontend.clang.driver.BuildSettings;
+import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.job.output.OutputFile;
+import org.farkas.library.api.FakeFunction;
+import org.farkas.library.api.LibraryApi;
+import org.farkas.library.api.PlainTypes;
+import org.farkas.library.api.UsageExamples;
+import org.farkas.library.engine.Externals;
+import org.farkas.library.engine.LibraryObject;
+import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.SupportText;
+import org.farkas.library.text.TestStatements;
+import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.ShapeOptions;
+import org.jspecify.annotations.NullMarked;
+
+/** A C library. Its suite leads allocations and calls of the system to stubs. */
+@NullMarked
+final class CLibrary extends OpenLibrary {
+  final PublicInterface exposed;
+  private final LibraryProgram program;
+  private final UsageExamples examples;
+  private LibraryApi api;
+
+  private final List<FunctionInfo> fixtures = new ArrayList<>();
+  private final List<FunctionInfo> missing = new ArrayList<>();
+  final Map<String, String> replacements = new TreeMap<>();
+  private final StringBuilder variables = new StringBuilder();
+  private final Optional<TestFramework> framework;
+
+  /** Whether the suite can redirect the calls of the library. */
+  private final boolean redirects;
+
+  CLibrary(
+      String unit,
+      List<LibraryFile> own,
+      List<LibraryOptions.Fixture> given,
+      ProjectTexts texts,
+      LibraryContext context)
+      throws IOException {
+    super(unit, own, context);
+    this.framework =
+        options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
+    this.redirects = !context.isForCeedling(own.getFirst().source());
+    this.exposed = PublicInterface.of(own, texts.installedHeaders(), context);
+    for (LibraryOptions.Fixture each : given) {
+      addFixture(each);
+    }
+    findExternals();
+    this.program =
+        new LibraryProgram(
+            files.stream().map(LibraryFile::compiled).toList(), replacements, Language.C, context.newFolder());
+    this.examples =
+        new UsageExamples(
+            exposed.functions().stream().map(FunctionInfo::spelling).collect(Collectors.toSet()),
+            exposed.declared().constants().keySet());
+    texts.callers().forEach(examples::read);
+    this.api = api(true);
+    DebugLog.log("%s has %d operations from %s", unit, api.operations().size(), exposed.headers());
+  }
+
+  private HeaderDeclarations declarations(LibraryFile file) throws IOException {
+    return HeaderDeclarations.read(
+        context.root().resolve(file.source().file()), file.flags().original());
+  }
+
+  private void addFixture(LibraryOptions.Fixture fixture) throws IOException {
+    if (fileAt(fixture.file()).isEmpty()) {
+      files.add(
+          LibraryFile.unmarked(
+              new ModuleSource("", fixture.file(), files.getFirst().source().flags()), context));
+    }
+    fixtures.add(
+        declarations(fileAt(fixture.file()).orElseThrow()).functions().stream()
+            .filter(it -> it.name().equals(fixture.function()) && !it.fileLocal())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    LibraryProgram.failure(
+                        "%s has no external function %s; correct the fixtures"
+                            .formatted(fixture.file(), fixture.function()))));
+  }
+
+  /** A function that the project declares gets a stub, and such a variable is zero. */
+  private void findExternals() throws IOException {
+    Set<String> known =
+        files.stream()
+            .flatMap(it -> it.symbols().defined().stream())
+            .collect(Collectors.toCollection(HashSet::new));
+    for (LibraryFile file : files) {
+      List<String> symbols =
+          file.symbols().needed().stream()
+              .filter(it -> !Externals.isHarmless(it))
+              .filter(known::add)
+              .toList();
+      symbols.forEach(
+          it ->
+              replacements.put(
+                  it,
+                  redirects || Externals.isAllocator(it)
+                      ? Externals.replacement(it)
+                      : Externals.UNEXPECTED));
+      if (symbols.stream().map(Externals::replacement).anyMatch(Externals.UNEXPECTED::equals)) {
+        HeaderDeclarations declared = declarations(file);
+        declared.functions().stream()
+            .filter(
+                it ->
+                    symbols.contains(it.name())
+                        && Externals.replacement(it.name()).equals(Externals.UNEXPECTED)
+                        && PlainTypes.of(it.type(), false).isPresent())
+            .forEach(missing::add);
+        for (String name : symbols.stream().filter(declared.variables()::containsKey).toList()) {
+          replacements.remove(name);
+          long bytes = declared.variables().getOrDefault(name, 0L);
+          if (bytes > 0) {
+            variables.append(
+                "char stub_%1$s[%2$d] __asm__(\"%1$s\") __attribute__((aligned(16)));\n"
+                    .formatted(name, bytes));
+          }
+        }
+      }
+    }
+    missing.forEach(it -> replacements.remove(it.name()));
+  }
+
+  private Stream<LibraryFile> definers(FunctionInfo function) {
+    return files.stream().filter(it -> it.symbols().defined().contains(function.name()));
+  }
+
+  private LibraryApi api(boolean withInline) {
+    return LibraryApi.of(
+        new LibraryApi.Request(
+            exposed.functions().stream()
+                .filter(it -> (withInline || !it.fileLocal()) && isUnrestricted(it.name(), definers(it)))
+                .toList(),
+            fixtures,
+            missing,
+            replacements.values(),
+            exposed.declared(),
+            examples,
+            redirects));
+  }
+
+  private SupportText support(UnaryOperator<Path> spelling) {
+    return new SupportText(
+        api,
+        exposed.preamble(spelling, fixtures) + variables,
+        !replacements.keySet().stream().allMatch(Externals::isAllocator));
+  }
+
+  @Override
+  LibraryApi api() {
+    return api;
+  }
+
+  @Override
+  LibraryProgram program() {
+    return program;
+  }
+
+  @Override
+  UsageExamples examples() {
+    return examples;
+  }
+
+  @Override
+  Stream<List<Scenario.Operation>> callOrders() {
+    return examples.orders.stream();
+  }
+
+  @Override
+  Stream<String> functions() {
+    return exposed.functions().stream()
+        .filter(it -> definers(it).allMatch(file -> context.isMeasured(file.source())))
+        .map(FunctionInfo::spelling);
+  }
+
+  @Override
+  Path engine() throws IOException {
+    for (boolean withInline : List.of(true, false)) {
+      api = withInline ? api : api(false);
+      Optional<Path> engine =
+          program.engine(
+              support(it -> it).thunks(), files.getFirst().flags().original(), toolchain);
+      if (engine.isPresent()) {
+        return engine.get();
+      }
+    }
+    throw LibraryProgram.failure("its headers define code that calls the system");
+  }
+
+  /** The header that leads the library's calls of the system to the suite, if it needs one. */
+  Optional<OutputFile> stubHeader() {
+    return Optional.of(
+            Draft.file(
+                "stubs_" + unit + ".h",
+                "/* Compile each file of the library with -include and this header. Written by"
+                    + " Farkas. */\n"
+                    + Externals.aliases(replacements)
+                    + "__attribute__((weak)) int farkas_needs_stub_header;\n"))
+        .filter(_ -> redirects && !replacements.isEmpty());
+  }
+
+  private boolean hasEqualFlags() {
+    return files.stream().map(this::suiteFlags).distinct().count() == 1;
+  }
+
+  private LinkedSuite suite(SequencedMap<String, LibraryTest> tests) {
+    List<String> first = suiteFlags(files.getFirst());
+    boolean alike = hasEqualFlags();
+    List<OtherFile> others = new ArrayList<>();
+    for (LibraryFile file : files) {
+      List<String> flags = new ArrayList<>(alike ? List.of() : suiteFlags(file));
+      stubHeader().ifPresent(it -> flags.addAll(List.of("-I.", "-include", Draft.name(it))));
+      flags.addAll(file.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
+      others.add(
+          OtherFile.behind(
+              others,
+pathOf(file),
+              flags));
+    }
+    SupportText support = support(context.tests()::relativize);
+    String guard =
+        stubHeader()
+            .map(
+                it ->
+                    "/* Without %s, the library would call the real system. */\nextern int farkas_needs_stub_header;\nint *farkas_stub_header = &farkas_needs_stub_header;\n\n"
+                        .formatted(Draft.name(it)))
+            .orElse("");
+    return new LinkedSuite(
+        unit,
+        framework,
+        support.preamble(),
+        guard + support.forSuite(List.copyOf(tests.values())),
+        support.resets(),
+        others,
+        first);
+  }
+
+  @Override
+  String printCalls(SequencedMap<String, LibraryTest> tests) {
+    return asBytes(
+        suite(tests)
+            .findings(
+                tests.entrySet().stream()
+                    .map(
+                        it ->
+                            new LinkedSuite.Body(
+                                it.getKey(),
+                                TestStatements.of(
+                                    api, LibraryTest.unchecked(it.getValue().scenario()), false),
+                                true))
+                    .toList()));
+  }
+
+  /** Builds a program of {@link #printCalls} with some form of the library. */
+  Path build(String calls, List<String> objects) throws IOException {
+    return program.link(
+        LibraryObject.plain(calls, flagsOfCalls(), context.newFolder()), objects, toolchain);
+  }
+
+  @Override
+  Path buildChecked(String calls) throws IOException {
+    Path file =
+        Files.writeString(
+            context.newFolder().resolve("calls.c"), LibraryTrial.CHECKED_HEAP + calls, StandardCharsets.ISO_8859_1);
+    return program.link(
+        LibraryObject.compile(file, flagsOfCalls(), file.resolveSibling("calls.o")).object(),
+        program.meter(_ -> true),
+        toolchain);
+  }
+
+  private List<String> flagsOfCalls() {
+    return Stream.concat(
+            files.getFirst().flags().original().stream(),
+            Stream.of("-iquote", context.tests().toString(), "-DFARKAS_SECONDS=2"))
+        .toList();
+  }
+
+  @Override
+  boolean mayBlameStubs(boolean afterCallback) {
+    return (afterCallback && !missing.isEmpty()) || !variables.isEmpty();
+  }
+
+  @Override
+  Draft print(SequencedMap<String, LibraryTest> tests) {
+    LinkedSuite suite = suite(tests);
+    boolean checksLeaks =
+        redirects
+            && (replacements.keySet().stream().anyMatch(Externals::isAllocator)
+                || api.has(FakeFunction.Kind.ALLOCATE));
+    SequencedMap<String, String> texts =
+        suite.files(
+            tests.entrySet().stream()
+                .map(
+                    it ->
+                        new LinkedSuite.Body(
+                            it.getKey(),
+                            TestStatements.of(api, it.getValue(), checksLeaks),
+                            it.getValue().keepsState()))
+                .toList());
+    texts.replaceAll((_, text) -> asBytes(text));
+    SuiteBuild build =
+        SuiteBuild.of(
+                suite.request(),
+                Optional.empty(),
+                List.copyOf(texts.keySet()),
+                framework,
+                context.tests())
+            .with(toolchain);
+    return new Draft(
+        new SuiteText(texts),
+        hasEqualFlags()
+            ? build
+            : build.withParts(
+                build.parts().stream()
+                    .map(
+                        it ->
+                            build.ownParts().contains(it)
+                                ? new SuiteBuild.Part(it.source(), build.flagsOf(it))
+                                : it)
+                    .toList(),
+                false),
+        stubHeader().stream().toList());
+  }
+}

@@ -1,0 +1,102 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.project.scope.ProjectUsage;
+import org.farkas.base.DebugLog;
+import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.frontend.clang.api.InterfaceReader;
+import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.text.CppSupport;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The public headers of a C++ library, also those that none of its sources includes.
+ *
+ * @param headers with absolute paths
+ */
+@NullMarked
+record CppHeaders(List<Path> headers, CppInterface declared) {
+  private static final int MAX_ATTEMPTS = 6;
+
+  /** Leaves out the headers that do not compile after the others. */
+  static CppHeaders of(
+      List<LibraryFile> files, List<String> flags, ProjectTexts texts, LibraryContext context)
+      throws IOException {
+    List<Path> included =
+        files.stream()
+            .flatMap(it -> it.headers().stream())
+            .distinct()
+            .filter(it -> it.startsWith(context.root()) && context.sources().measured().test(it))
+            .toList();
+    List<Path> headers = new ArrayList<>(choose(included, flags, texts, context));
+    for (int attempt = 1; attempt <= MAX_ATTEMPTS && !headers.isEmpty(); attempt++) {
+      InterfaceReader.Result read =
+          InterfaceReader.read(
+              includes(headers, it -> it),
+              flags,
+              Set.copyOf(headers)::contains,
+              texts.callers(),
+              context.newFolder());
+      if (read.error().isEmpty()) {
+        return new CppHeaders(headers, read.declared());
+      }
+      DebugLog.log("the public headers do not compile together: %s", read.error().get());
+      String error = read.error().get();
+      if (!headers.removeIf(it -> error.contains(it + ":"))
+          && !headers.removeIf(it -> !included.contains(it))) {
+        throw LibraryProgram.failure("its public headers do not compile together: " + error);
+      }
+    }
+    throw LibraryProgram.failure("it has no public header that compiles");
+  }
+
+  /** Those in an include folder; else those that the build installs; else all that look public. */
+  private static List<Path> choose(
+      List<Path> included, List<String> flags, ProjectTexts texts, LibraryContext context) {
+    List<Path> folders =
+        flags.stream()
+            .filter(it -> it.startsWith("-I"))
+            .map(it -> ProjectFiles.real(Path.of(it.substring(2))))
+            .filter(it -> it.startsWith(context.root()))
+            .filter(it -> context.root().relativize(it).toString().matches("(.*/)?include(/.*)?"))
+            .toList();
+    Stream<Path> others =
+        texts.headers().stream()
+            .map(context.root()::resolve)
+            .filter(it -> folders.stream().anyMatch(it::startsWith))
+            .filter(context.sources().measured());
+    List<Path> open =
+        ProjectUsage.publicHeaders(
+            Stream.concat(included.stream(), others)
+                .distinct()
+                .map(context.root()::relativize)
+                .toList());
+    Set<String> installed = texts.installedHeaders();
+    List<Path> named =
+        open.stream().filter(it -> installed.contains(String.valueOf(it.getFileName()))).toList();
+    return (named.isEmpty() || !folders.isEmpty() ? open : named)
+        .stream().map(context.root()::resolve).toList();
+  }
+
+  private static String includes(List<Path> headers, UnaryOperator<Path> spelling) {
+    return CppSupport.STANDARD_HEADERS
+        + "\n"
+        + headers.stream()
+            .map(spelling)
+            .map("#include \"%s\"\n"::formatted)
+            .collect(Collectors.joining());
+  }
+
+  /** The start of a file that calls the library. */
+  String preamble(UnaryOperator<Path> spelling) {
+    return includes(headers, spelling);
+  }
+}

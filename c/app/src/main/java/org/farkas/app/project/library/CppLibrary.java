@@ -1,0 +1,277 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.committed.text.SuiteText;
+import org.farkas.app.project.kept.Draft;
+import org.farkas.base.DebugLog;
+import org.farkas.base.Shell;
+import org.farkas.emit.cpp.LinkedCppSuite;
+import org.farkas.emit.frameworks.CatchStyle;
+import org.farkas.emit.frameworks.PlainCpp;
+import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.emit.request.OtherFile;
+import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.frontend.clang.instrument.HitMarks;
+import org.farkas.library.api.CppCallOrders;
+import org.farkas.library.api.LibraryApi;
+import org.farkas.library.api.UsageExamples;
+import org.farkas.library.engine.Externals;
+import org.farkas.library.engine.LibraryObject;
+import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.engine.ThunkObject;
+import org.farkas.library.text.CppStatements;
+import org.farkas.library.text.CppSupport;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.replay.trial.FrameworkLibrary;
+import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.source.language.Language;
+import org.farkas.testcase.scenario.Scenario;
+import org.jspecify.annotations.NullMarked;
+
+/** A C++ library. Its suite links the unchanged sources, and no test of it calls the system. */
+@NullMarked
+final class CppLibrary extends OpenLibrary {
+  private final CppHeaders exposed;
+  private final UsageExamples examples;
+  private final ThunkObject thunks;
+  private final LibraryProgram program;
+  private final LinkedCppSuite suite;
+
+  /**
+   * Reads the headers, and compiles their thunks.
+   *
+   * @param own the first is a C++ file
+   * @param storedFramework that of the committed suite
+   */
+  CppLibrary(
+      String unit,
+      List<LibraryFile> own,
+      Optional<String> storedFramework,
+      ProjectTexts texts,
+      LibraryContext context)
+      throws IOException {
+    super(unit, own, context);
+    List<String> flags = forTests(LibraryFile.checkedFlags(own.getFirst().source(), context));
+    this.exposed = CppHeaders.of(own, flagsOfCalls(), texts, context);
+    CppInterface declared = exposed.declared();
+    this.examples =
+        new UsageExamples(
+            declared.calls().stream().map(CppInterface.Call::simpleName).collect(Collectors.toSet()),
+            declared.constants().keySet());
+    texts.callers().forEach(examples::read);
+    Path headers =
+        Files.writeString(context.newFolder().resolve("headers.cpp"), exposed.preamble(it -> it));
+    Optional<MeasuredSource> measured =
+        MeasuredSource.read(
+            new MeasuredSource.Request(
+                headers,
+                Language.CPP,
+                flags,
+                options.criterion().onRequest(),
+                context.sources().measured(),
+                false),
+            context.newFolder());
+    int firstSlot = super.marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
+    this.thunks =
+        ThunkObject.compile(
+            declared.without(restricted(declared)),
+            examples,
+            measured
+                .map(
+                    it ->
+                        ThunkObject.Headers.marked(
+                            it, new LibraryObject.Marked(it.model(), new HitMarks(it.model()), firstSlot)))
+                .orElseGet(
+                    () -> new ThunkObject.Headers(exposed.preamble(it -> it), flagsOfCalls(), Optional.empty())),
+            context.newFolder());
+    List<LibraryObject> objects =
+        Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object())).toList();
+    Map<String, String> replacements = Externals.ofCpp(objects);
+    this.program = new LibraryProgram(objects, replacements, Language.CPP, context.newFolder());
+    Set<String> ofSources = new TreeSet<>(replacements.keySet());
+    ofSources.removeIf(it -> files.stream().noneMatch(file -> file.symbols().needed().contains(it)));
+    this.suite =
+        new LinkedCppSuite(
+            unit,
+            framework(storedFramework),
+            exposed.preamble(context.tests()::relativize),
+            program.undefined(ofSources, linkFlags(), toolchain));
+    DebugLog.log(
+        "%s has %d operations from %s; it calls %s",
+        unit, api().operations().size(), exposed.headers(), replacements.keySet());
+  }
+
+  private Set<CppInterface.Call> restricted(CppInterface declared) {
+    Map<String, List<LibraryFile>> definers = new TreeMap<>();
+    files.forEach(
+        file ->
+            file.measured().stream()
+                .flatMap(it -> it.model().functions().stream())
+                .forEach(
+                    it -> definers.computeIfAbsent(it.qualifiedName(), _ -> new ArrayList<>()).add(file)));
+    return declared.calls().stream()
+        .filter(
+            it ->
+                !isUnrestricted(it.name(), definers.getOrDefault(it.name(), List.of()).stream().limit(1)))
+        .collect(Collectors.toSet());
+  }
+
+  /** GoogleTest is the default where it is installed. */
+  private Optional<TestFramework> framework(Optional<String> stored) {
+    if (options.format().filter(CatchStyle.class::isInstance).isPresent()) {
+      return options.format().map(TestFramework.class::cast);
+    } else if (options.format().filter(PlainCpp.class::isInstance).isPresent()) {
+      return Optional.empty();
+    }
+    return stored.isPresent() && options.format().isEmpty()
+        ? TestFramework.named(stored.get())
+        : TestFramework.named("googletest")
+            .filter(
+                it -> FrameworkLibrary.find(it, List.of(), context.tests(), context.scratch()).isPresent());
+  }
+
+  /** Frameworks and the supporting code need C++14. */
+  private static List<String> forTests(List<String> flags) {
+    return flags.stream()
+        .map(it -> it.replaceFirst("^(--?std=(?:c|gnu)\\+\\+)(98|03|0x|11)$", "$114"))
+        .toList();
+  }
+
+  private List<String> flagsOfCalls() {
+    return forTests(files.getFirst().flags().original());
+  }
+
+  private List<String> linkFlags() {
+    return suiteFlags(files.getFirst()).stream().filter("-fopenmp"::equals).toList();
+  }
+
+  @Override
+  LibraryApi api() {
+    return thunks.api();
+  }
+
+  @Override
+  LibraryProgram program() {
+    return program;
+  }
+
+  @Override
+  UsageExamples examples() {
+    return examples;
+  }
+
+  @Override
+  Stream<List<Scenario.Operation>> callOrders() {
+    return examples.orders.stream().map(new CppCallOrders(api())::resolve);
+  }
+
+  @Override
+  Stream<String> functions() {
+    return api().operations().stream().filter(it -> it.isTested()).map(it -> it.name());
+  }
+
+  @Override
+  Stream<LibraryObject.Marked> marks() {
+    return Stream.concat(super.marks(), thunks.object().marked().stream());
+  }
+
+  @Override
+  Path engine() {
+    return program.engine(List.of(), toolchain);
+  }
+
+  private List<LinkedCppSuite.Body> bodies(SequencedMap<String, LibraryTest> tests) {
+    return tests.entrySet().stream()
+        .map(
+            it ->
+                new LinkedCppSuite.Body(
+                    it.getKey(), CppStatements.of(api(), it.getValue()), it.getValue().keepsState()))
+        .toList();
+  }
+
+  private String support(List<LinkedCppSuite.Body> bodies) {
+    return CppSupport.forTests(
+        api().cpp().orElseThrow(),
+        bodies.stream().map(LinkedCppSuite.Body::plainText).collect(Collectors.joining()));
+  }
+
+  private List<SuiteBuild.Part> sources() {
+    return files.stream()
+        .map(
+            it ->
+                new SuiteBuild.Part(
+                    pathOf(it),
+                    Stream.concat(
+                            suiteFlags(it).stream(),
+                            Stream.of(OtherFile.RENAMES_MAIN).filter(_ -> it.hasMain()))
+                        .toList()))
+        .toList();
+  }
+
+  @Override
+  Draft print(SequencedMap<String, LibraryTest> tests) {
+    List<LinkedCppSuite.Body> bodies = bodies(tests);
+    return new Draft(
+        new SuiteText(Map.of(suite.fileName(), asBytes(suite.text(bodies, support(bodies))))),
+        SuiteBuild.ofCpp(
+                suite.fileName(),
+                Stream.concat(
+                        forTests(suiteFlags(files.getFirst())).stream(),
+                        suite.catchStyle().map(CatchStyle::flag).stream())
+                    .toList(),
+                sources(),
+                Stream.concat(suite.libraries().stream(), linkFlags().stream()).toList(),
+                false)
+            .with(toolchain),
+        List.of());
+  }
+
+  @Override
+  String printCalls(SequencedMap<String, LibraryTest> tests) {
+    List<LinkedCppSuite.Body> bodies = bodies(tests);
+    String program = "findings_" + unit;
+    String command =
+        Stream.of(
+                List.of("c++", "-g", "-w", "-fsanitize=address,undefined"),
+                forTests(suiteFlags(files.getFirst())),
+                List.of(program + ".cpp"),
+                sources().stream().map(SuiteBuild.Part::source).toList(),
+                List.of("-o", program))
+            .flatMap(List::stream)
+            .map(Shell::word)
+            .collect(Collectors.joining(" "));
+    return asBytes(suite.findings(bodies, support(bodies), command));
+  }
+
+  @Override
+  Path buildChecked(String calls) throws IOException {
+    Path file =
+        Files.writeString(
+            context.newFolder().resolve("calls.cpp"), calls, StandardCharsets.ISO_8859_1);
+    List<String> flags = new ArrayList<>(flagsOfCalls());
+    flags.addAll(List.of("-iquote", context.tests().toString()));
+    return program.link(
+        LibraryObject.compile(file, flags, file.resolveSibling("calls.o")).object(),
+        program.meter(_ -> true),
+        toolchain);
+  }
+
+  @Override
+  boolean mayBlameStubs(boolean afterCallback) {
+    return false;
+  }
+}

@@ -1,0 +1,170 @@
+package org.farkas.frontend.clang.api;
+
+import static org.bytedeco.llvm.global.clang.CXAvailability_NotAvailable;
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
+import static org.bytedeco.llvm.global.clang.CXRefQualifier_RValue;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
+import static org.bytedeco.llvm.global.clang.clang_Type_getCXXRefQualifier;
+import static org.bytedeco.llvm.global.clang.clang_getCursorAvailability;
+import static org.bytedeco.llvm.global.clang.clang_isExpression;
+import static org.bytedeco.llvm.global.clang.clang_isFunctionTypeVariadic;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.api.CppInterface.Call;
+import org.farkas.frontend.clang.api.CppInterface.Kind;
+import org.farkas.frontend.clang.api.CppInterface.Passing;
+import org.farkas.frontend.clang.api.CppInterface.Value;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.jspecify.annotations.NullMarked;
+
+/** Turns a function into calls: one with all its arguments, and one without the optional ones. */
+@NullMarked
+record CallReader(TranslationUnit unit, ValueReader values) {
+  private static final int MAX_PARAMETERS = 16;
+
+  /**
+   * Where a function is declared.
+   *
+   * @param owner the class on which it is called, or that it constructs
+   * @param overloads the functions of the same name there, itself included
+   */
+  record Place(Optional<CXType> owner, List<CXCursor> overloads) {}
+
+  static boolean isUsable(CXCursor function) {
+    return CppNames.isPublic(function)
+        && clang_getCursorAvailability(function) != CXAvailability_NotAvailable;
+  }
+
+  /** The parameters that have no default. */
+  List<AstNode> required(CXCursor function) {
+    AstNode node = new AstNode(unit, function, null, 0);
+    return node.template().orElse(node).children().stream()
+        .filter(it -> it.kind() == CXCursor_ParmDecl)
+        .takeWhile(
+            it ->
+                it.children().isEmpty()
+                    || clang_isExpression(it.lastChild().kind()) == 0
+                    || it.lastChild().end() < it.end())
+        .toList();
+  }
+
+  List<Call> of(CXCursor function, Place place) {
+    CXType type = CppTypes.of(function);
+    if (!isUsable(function)
+        || clang_isFunctionTypeVariadic(type) != 0
+        || clang_Type_getCXXRefQualifier(type) == CXRefQualifier_RValue
+        || Cursors.name(function).matches("_.*|operator( new| delete|\"\"|,|->\\*| co_await).*")) {
+      return List.of();
+    }
+    List<CXType> types = CppTypes.parameters(type);
+    List<Value> all = new ArrayList<>();
+    Set<String> names = new HashSet<>();
+    for (CXType each : types) {
+      String name = CppNames.parameterName(function, all.size());
+      Optional<Value> value = values.parameter(names.add(name) ? name : name + all.size(), each);
+      if (value.isEmpty() || all.size() == MAX_PARAMETERS) {
+        break;
+      }
+      all.add(value.get());
+    }
+    int least = Math.min(required(function).size(), types.size());
+    return IntStream.of(least, all.size())
+        .distinct()
+        .filter(count -> count >= least && count <= all.size())
+        .boxed()
+        .flatMap(count -> call(function, place, all.subList(0, count)).stream())
+        .toList();
+  }
+
+  private Optional<Call> call(CXCursor function, Place place, List<Value> arguments) {
+    List<Value> parameters = new ArrayList<>(arguments);
+    boolean constructs = function.kind() == CXCursor_Constructor;
+    boolean isConstant = clang_CXXMethod_isConst(function) != 0;
+    boolean isMethod =
+        !constructs
+            && function.kind() != CXCursor_FunctionDecl
+            && clang_CXXMethod_isStatic(function) == 0;
+    if (isMethod) {
+      parameters.addFirst(
+          values.object(Call.RECEIVER, place.owner().orElseThrow(), Passing.REFERENCE, isConstant));
+    }
+    Value result =
+        constructs
+            ? values.object("", place.owner().orElseThrow(), Passing.CONSTRUCTION, false)
+            : values.result(CppTypes.result(function));
+    Optional<String> form =
+        constructs
+            ? Optional.of(
+                !arguments.isEmpty()
+                    ? list(0, parameters.size())
+                    : clang_CXXMethod_isDefaulted(function) != 0 ? "{}" : "")
+            : form(function, isMethod, parameters.size(), result);
+    int count = CppTypes.parameters(function).size();
+    return form.map(
+        it ->
+            new Call(
+                CppNames.qualified(function),
+                clang_CXXMethod_isPureVirtual(function) != 0 ? Kind.HELPER : Kind.FUNCTION,
+                it,
+                parameters,
+                result,
+                place.overloads().size() > 1 || Cursors.name(function).startsWith("operator"),
+                isConstant
+                    && place.overloads().stream()
+                        .anyMatch(
+                            other ->
+                                clang_CXXMethod_isConst(other) == 0
+                                    && CppTypes.parameters(other).size() == count)));
+  }
+
+  private static String list(int from, int to) {
+    return IntStream.range(from, to)
+        .mapToObj(i -> "$" + i)
+        .collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  private static Optional<String> form(
+      CXCursor function, boolean isMethod, int count, Value result) {
+    String name = Cursors.name(function);
+    if (function.kind() == CXCursor_ConversionFunction) {
+      return Optional.of(
+              "static_cast<%s>($0)"
+                  .formatted(ValueReader.usual(CppNames.of(CppTypes.result(function)))))
+          .filter(_ -> !result.equals(Value.NOTHING));
+    } else if (!name.matches("operator\\W+")) {
+      return Optional.of(
+          ValueReader.usual(
+              isMethod
+                  ? "$0." + CppNames.member(function) + list(1, count)
+                  : CppNames.callee(function).replaceFirst("^::", "") + list(0, count)));
+    }
+    String sign = name.substring("operator".length());
+    return switch (sign) {
+      case "()" -> Optional.of("$0" + list(1, count));
+      case "[]" -> Optional.of("$0[$1]").filter(_ -> count == 2);
+      case "->" -> Optional.of("$0.operator->()");
+      case "++", "--" -> Optional.of(count == 1 ? sign + "$0" : "$0.operator" + sign + "($1)").filter(_ -> isMethod || count == 1);
+      default ->
+          Optional.of(count == 1 ? sign + "$0" : "$0 " + sign + " $1")
+              .filter(it -> !it.equals("&$0"));
+    };
+  }
+}

@@ -1,0 +1,155 @@
+package org.farkas.frontend.clang.api;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.farkas.base.ContentHash;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The calls that a test of a C++ library can make, and the classes of their objects.
+ *
+ * @param classes by their names
+ * @param constants the enumerators, by their qualified names
+ * @param exceptions the classes that tests can expect, each before its bases
+ * @param names those at file scope, which no variable may have
+ */
+@NullMarked
+public record CppInterface(
+    List<Call> calls,
+    SequencedMap<String, Type> classes,
+    SequencedMap<String, Long> constants,
+    List<String> exceptions,
+    Set<String> names) {
+
+  /** How a value gets into or out of a call. */
+  public enum Passing {
+    /** As in C: a number, or a pointer to numbers, to bytes or to a pointer. */
+    PLAIN,
+    /** A pointer to an object. */
+    POINTER,
+    REFERENCE,
+    COPY,
+    MOVE,
+    /** A string or a view that is made from a literal. */
+    STRING,
+    /** A container that is made from a list of numbers. */
+    ELEMENTS,
+    /** The result of a constructor. */
+    CONSTRUCTION
+  }
+
+  /**
+   * A parameter or a result.
+   *
+   * @param type as C would pass it; an object is a pointer to a record
+   * @param spelling the type in C++; of an object or a referenced number, without its qualifiers
+   */
+  public record Value(String name, CType type, Passing passing, String spelling) {
+    static final Value NOTHING = new Value("", new CType.Void(), Passing.PLAIN, "void");
+
+    Value named(String other) {
+      return new Value(other, type, passing, spelling);
+    }
+
+    Value passed(Passing other) {
+      return new Value(name, type, other, spelling);
+    }
+
+    public boolean isConstant() {
+      return type instanceof CType.Pointer it && it.pointeeConst();
+    }
+
+    /** The name of the class of its object. */
+    public Optional<String> objectClass() {
+      return type instanceof CType.Pointer it && it.pointee() instanceof CType.Record record
+          ? Optional.of(record.spelling())
+          : Optional.empty();
+    }
+  }
+
+  /** Whose code a call runs. */
+  public enum Kind {
+    /** A function that the library defines. */
+    FUNCTION,
+    /** A virtual function, a member variable, a fake, or the standard library. */
+    HELPER,
+    RELEASE
+  }
+
+  /**
+   * One kind of step.
+   *
+   * @param name qualified, without template arguments
+   * @param form the expression, with {@code $0} for the first parameter; of a constructor, what
+   *     follows the variable's name
+   * @param overloaded whether the types of the arguments choose the function
+   * @param hasMutableTwin whether only a constant object chooses this method
+   */
+  public record Call(
+      String name,
+      Kind kind,
+      String form,
+      List<Value> parameters,
+      Value result,
+      boolean overloaded,
+      boolean hasMutableTwin) {
+    /** The name of the parameter of a method that stands for its object. */
+    public static final String RECEIVER = "this";
+
+    static Call helper(String name, String form, Value result, Value... parameters) {
+      return new Call(name, Kind.HELPER, form, List.of(parameters), result, true, false);
+    }
+
+    public boolean isMethod() {
+      return !parameters.isEmpty() && parameters.getFirst().name().equals(RECEIVER);
+    }
+
+    public String simpleName() {
+      return name.replaceFirst("^.*::(?=~?\\w+$|operator)", "");
+    }
+
+    /** Tells it from other calls of the same name. */
+    public String overload() {
+      return new ContentHash()
+          .add(form + (result.passing() == Passing.CONSTRUCTION ? result.spelling() : ""))
+          .add(
+              parameters.stream()
+                  .map(it -> it.spelling() + it.passing() + it.isConstant())
+                  .collect(Collectors.joining()))
+          .toString()
+          .substring(0, 6);
+    }
+  }
+
+  /**
+   * A class, or another type that a test keeps in a variable.
+   *
+   * @param record has its public members of numbers and texts
+   * @param bases all public ones
+   * @param text the expression that gives the contents of {@code $0} as a string; may be empty
+   * @param hides the names that it and its bases declare, as {@code CLASS::NAME}, except those of
+   *     public overriders
+   * @param definition of a fake; else empty
+   */
+  public record Type(
+      CType.Record record,
+      List<String> bases,
+      boolean polymorphic,
+      String text,
+      Set<String> hides,
+      String definition) {}
+
+  /** The same without some calls. */
+  public CppInterface without(Set<Call> refused) {
+    return new CppInterface(
+        calls.stream().filter(it -> !refused.contains(it)).toList(),
+        classes,
+        constants,
+        exceptions,
+        names);
+  }
+}

@@ -1,0 +1,434 @@
+package org.farkas.frontend.clang.api;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
+import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
+import static org.bytedeco.llvm.global.clang.CXCursor_TypeAliasDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_TypedefDecl;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.HeaderDeclarations;
+import org.farkas.frontend.clang.api.CppInterface.Call;
+import org.farkas.frontend.clang.api.CppInterface.Kind;
+import org.farkas.frontend.clang.api.CppInterface.Passing;
+import org.farkas.frontend.clang.api.CppInterface.Type;
+import org.farkas.frontend.clang.api.CppInterface.Value;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.source.CType;
+import org.farkas.source.language.Language;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Lists the calls of some public headers. It starts from their functions and classes, and adds the
+ * classes that these name. A call that does not compile is for the caller to remove.
+ */
+@NullMarked
+public final class InterfaceReader {
+  /** Instances of templates name further instances, and each level needs another reading. */
+  private static final int MAX_READINGS = 4;
+
+  private static final int MAX_CLASSES = 400;
+  private static final String INTERNAL = "(?i)_*(details?|internals?|impl|priv(ate)?|std)_*|";
+  private static final List<String> STANDARD_EXCEPTIONS =
+      Stream.of(
+              "out_of_range",
+              "invalid_argument",
+              "length_error",
+              "domain_error",
+              "overflow_error",
+              "range_error",
+              "logic_error",
+              "runtime_error",
+              "exception")
+          .map("std::"::concat)
+          .toList();
+
+  private final TranslationUnit unit;
+  private final Predicate<Path> isPublic;
+  private final TemplateProbes probes;
+  private final ClassReader members;
+  private final ValueReader values;
+  private final CallReader reader;
+  private final List<Call> calls = new ArrayList<>();
+  private final SequencedMap<String, Type> classes = new LinkedHashMap<>();
+  private final SequencedMap<String, List<CXCursor>> functions = new LinkedHashMap<>();
+  private final Map<String, Boolean> publicFiles = new HashMap<>();
+
+  private InterfaceReader(TranslationUnit unit, Predicate<Path> isPublic, TemplateProbes probes) {
+    this.unit = unit;
+    this.isPublic = isPublic;
+    this.probes = probes;
+    this.members = new ClassReader(unit, probes);
+    this.values = new ValueReader(unit, members::isMoveOnly);
+    this.reader = new CallReader(unit, values);
+  }
+
+  /** The calls, or the first error in the headers. */
+  public record Result(CppInterface declared, Optional<String> error) {}
+
+  /**
+   * Reads the headers.
+   *
+   * @param includes the lines that include them
+   * @param isPublic whether a header with an absolute path is one of them
+   * @param callers the texts of the project's tests and examples
+   */
+  public static Result read(
+      String includes,
+      List<String> flags,
+      Predicate<Path> isPublic,
+      Collection<String> callers,
+      Path scratch)
+      throws IOException {
+    TemplateProbes probes = new TemplateProbes(callers);
+    for (int reading = 1; ; reading++) {
+      int asked = probes.count();
+      Result result =
+          HeaderDeclarations.parsed(
+              Files.writeString(scratch.resolve("interface.cpp"), includes + probes.text()),
+              Language.CPP,
+              flags,
+              unit ->
+                  new Result(
+                      new InterfaceReader(unit, isPublic, probes).read(),
+                      unit.firstError().filter(_ -> asked == 0).map(it -> it.text())));
+      if (result.error.isPresent() || probes.count() == asked || reading == MAX_READINGS) {
+        return result;
+      }
+    }
+  }
+
+  private CppInterface read() {
+    List<AstNode> top = unit.topLevel();
+    top.stream()
+        .filter(it -> it.spelling().equals(TemplateProbes.NAMESPACE))
+        .forEach(it -> probes.take(it.children()));
+    top.forEach(this::visit);
+    functions.values().forEach(all -> all.forEach(it -> add(it, Optional.empty(), all)));
+    StandardTypes standard = new StandardTypes(values, calls, classes);
+    for (int i = 0; i < Math.min(values.met.size(), MAX_CLASSES); i++) {
+      CXType each = values.met.get(i);
+      if (each.kind() == CXType_Record && !Cursors.inSystemHeader(each)) {
+        addClass(each);
+      } else {
+        standard.add(each);
+      }
+    }
+    List<CXType> own =
+        values.met.stream()
+            .filter(it -> it.kind() == CXType_Record && !Cursors.inSystemHeader(it))
+            .filter(it -> classes.containsKey(ValueReader.spelled(it)))
+            .toList();
+    own.forEach(this::addFake);
+    own.forEach(this::addHeapCalls);
+    Set<String> seen = new HashSet<>();
+    return new CppInterface(
+        calls.stream()
+            .filter(it -> seen.add(it.name() + it.overload()))
+            .filter(
+                it ->
+                    Stream.concat(it.parameters().stream(), Stream.of(it.result()))
+                        .flatMap(each -> each.objectClass().stream())
+                        .allMatch(classes::containsKey))
+            .toList(),
+        classes,
+        values.constants,
+        exceptions(own),
+        top.stream().map(AstNode::spelling).collect(Collectors.toSet()));
+  }
+
+  private boolean isInPublicHeader(CXCursor declaration) {
+    AstNode node = new AstNode(unit, declaration, null, 0);
+    return publicFiles.computeIfAbsent(
+        unit.fileLocation(node.location()).file(),
+        it -> !it.isEmpty() && isPublic.test(ProjectFiles.real(Path.of(it))));
+  }
+
+  private void visit(AstNode node) {
+    CXCursor cursor = node.cursor();
+    if (Cursors.inSystemHeader(cursor)) {
+      return;
+    } else if (node.kind() == CXCursor_Namespace || node.kind() == CXCursor_LinkageSpec) {
+      if (node.kind() == CXCursor_LinkageSpec
+          || !node.spelling().matches(INTERNAL + "|" + TemplateProbes.NAMESPACE)) {
+        if (node.kind() == CXCursor_Namespace) {
+          probes.namespaces.add(CppNames.qualified(cursor));
+        }
+        node.children().forEach(this::visit);
+      }
+      return;
+    } else if (!CppNames.isPublic(cursor) || !isInPublicHeader(cursor)) {
+      return;
+    }
+    switch (node.kind()) {
+      case CXCursor_FunctionDecl, CXCursor_FunctionTemplate -> {
+        if (!isMember(cursor) && !node.spelling().equals("main")) {
+          functions.computeIfAbsent(CppNames.qualified(cursor), _ -> new ArrayList<>()).add(cursor);
+        }
+      }
+      case CXCursor_FriendDecl ->
+          node.children().stream()
+              .filter(it -> it.kind() == CXCursor_FunctionDecl)
+              .forEach(this::visit);
+      case CXCursor_TypedefDecl, CXCursor_TypeAliasDecl -> meet(CppTypes.of(cursor));
+      case CXCursor_ClassTemplate -> instances(node).forEach(this::meet);
+      default -> {
+        if (CppNames.isClass(node.kind())
+            && clang_isCursorDefinition(cursor) != 0
+            // Only the compiler makes the promise of a coroutine.
+            && !node.spelling().equals("promise_type")) {
+          meet(CppTypes.of(cursor));
+          node.children().forEach(this::visit);
+        }
+      }
+    }
+  }
+
+  private static boolean isMember(CXCursor function) {
+    int scope = clang_getCursorSemanticParent(function).kind();
+    return CppNames.isClass(scope) || scope == CXCursor_ClassTemplate;
+  }
+
+  private void meet(CXType type) {
+    if (type.kind() == CXType_Record
+        && !Cursors.inSystemHeader(type)
+        && CppTypes.isSpellable(type)) {
+      values.object("", type, Passing.REFERENCE, false);
+    }
+  }
+
+  /** That with default arguments, and those of tests and examples; else one for numbers. */
+  private List<CXType> instances(AstNode template) {
+    if (clang_isCursorDefinition(template.cursor()) == 0) {
+      return List.of();
+    }
+    String name = "::" + CppNames.qualified(template.cursor());
+    List<CXType> used =
+        Stream.concat(probes.usedArguments(template.spelling()).stream(), Stream.of(""))
+            .flatMap(it -> probes.type(name + "<" + it + ">").stream())
+            .toList();
+    List<CXType> usual =
+        Stream.of("<int>", "<int, int>").flatMap(it -> probes.type(name + it).stream()).toList();
+    return used.isEmpty() ? usual.stream().limit(1).toList() : used;
+  }
+
+  private void add(CXCursor function, Optional<CXType> owner, List<CXCursor> overloads) {
+    if (function.kind() != CXCursor_FunctionTemplate) {
+      calls.addAll(reader.of(function, new CallReader.Place(owner, overloads)));
+      return;
+    }
+    for (CXCursor each : new FunctionTemplates(reader, probes).instances(function, owner)) {
+      List<CXCursor> all = Stream.concat(overloads.stream(), Stream.of(each)).toList();
+      calls.addAll(reader.of(each, new CallReader.Place(owner, all)));
+    }
+  }
+
+  /** Whether callers make such objects, and do not only get them. */
+  private boolean isConstructible(CXType type) {
+    CXCursor declaration = clang_getTypeDeclaration(type);
+    return isInPublicHeader(declaration)
+        && members.isDestructible(type)
+        && !Cursors.name(declaration).equals("promise_type")
+        && Cursors.scopes(declaration).stream()
+            .noneMatch(it -> it.kind() == CXCursor_Namespace && Cursors.name(it).matches(INTERNAL));
+  }
+
+  private void addClass(CXType type) {
+    String name = ValueReader.spelled(type);
+    List<CXCursor> all = members.functions(type);
+    List<CXType> bases =
+        members.lineage(type).skip(1).filter(CppTypes::isSpellable).toList();
+    bases.forEach(this::meet);
+    classes.put(
+        name,
+        new Type(
+            values.record(name),
+            bases.stream().map(ValueReader::spelled).toList(),
+            members.isPolymorphic(type),
+            "",
+            members.hides(type),
+            ""));
+    boolean constructs = isConstructible(type) && !members.isAbstract(type);
+    for (CXCursor each : all) {
+      boolean isConstructor = each.kind() == CXCursor_Constructor;
+      if (each.kind() != CXCursor_Destructor && (constructs || !isConstructor)) {
+        add(
+            each,
+            Optional.of(type),
+            all.stream()
+                .filter(
+                    it ->
+                        isConstructor
+                            ? ClassReader.constructs(it)
+                            : Cursors.name(it).equals(Cursors.name(each)))
+                .toList());
+      }
+    }
+    Value made = values.object("", type, Passing.CONSTRUCTION, false);
+    if (constructs && clang_Type_getSizeOf(type) > 0 && !members.declaresConstructor(type)) {
+      calls.add(Call.helper(CppNames.qualified(clang_getTypeDeclaration(type)), "{}", made));
+    }
+    if (members.bases(type).stream().anyMatch(InterfaceReader::isException)) {
+      calls.add(
+          Call.helper(
+              "std::exception::what",
+              "$0.what()",
+              new Value("", ValueReader.text("").type(), Passing.PLAIN, "const char *"),
+              values.object(Call.RECEIVER, type, Passing.REFERENCE, true)));
+    }
+    unit.fields(type).stream().filter(ValueReader::isOpen).forEach(it -> addField(type, it));
+  }
+
+  /** The search checks the members that are numbers without a call. */
+  private void addField(CXType owner, CXCursor field) {
+    CXType type = CppTypes.of(field);
+    String name = CppNames.qualified(field);
+    String form = "$0." + Cursors.name(field);
+    Value value = values.result(type);
+    if (value.type() instanceof CType.Pointer) {
+      calls.add(
+          Call.helper(
+              name,
+              form,
+              value.passing() == Passing.COPY
+                  ? values.object("", type, Passing.REFERENCE, true)
+                  : value,
+              values.object(Call.RECEIVER, owner, Passing.REFERENCE, true)));
+    }
+    if (!CTypeReader.constant(type) && !CppTypes.isReference(type)) {
+      values
+          .parameter("value", type)
+          .ifPresent(
+              it ->
+                  calls.add(
+                      Call.helper(
+                          name,
+                          form + " = $1",
+                          Value.NOTHING,
+                          values.object(Call.RECEIVER, owner, Passing.REFERENCE, false),
+                          it)));
+    }
+  }
+
+  private boolean isKindOf(String type, String base) {
+    return type.equals(base)
+        || (classes.containsKey(type) && classes.get(type).bases().contains(base));
+  }
+
+  private Stream<Value> arguments() {
+    return calls.stream().flatMap(it -> it.parameters().stream().skip(it.isMethod() ? 1 : 0));
+  }
+
+  /** An interface that callers implement has no real subclass. */
+  private void addFake(CXType type) {
+    String base = ValueReader.spelled(type);
+    String name = "Fake" + Cursors.name(clang_getTypeDeclaration(type));
+    if (!members.isAbstract(type)
+        || classes.containsKey(name)
+        || arguments().noneMatch(it -> it.objectClass().equals(Optional.of(base)))
+        || calls.stream()
+            .map(Call::result)
+            .anyMatch(it -> it.passing() == Passing.CONSTRUCTION && isKindOf(it.spelling(), base))) {
+      return;
+    }
+    FakeText.subclass(name, base, members.pureMethods(type), values)
+        .ifPresent(
+            text -> {
+              Value made = values.object("", name, Passing.CONSTRUCTION, false);
+              List<String> bases = members.lineage(type).map(ValueReader::spelled).toList();
+              classes.put(name, new Type(values.record(name), bases, true, "", Set.of(), text));
+              calls.add(Call.helper(name, "", made));
+              calls.add(
+                  Call.helper(name, "($0)", made, ValueReader.number("answer", CType.Int.INT)));
+            });
+  }
+
+  /** A function that takes a pointer may delete it, and one that gives a pointer may not. */
+  private void addHeapCalls(CXType type) {
+    String name = ValueReader.spelled(type);
+    Predicate<Value> isOwnable = it -> it.passing() == Passing.POINTER && !it.isConstant();
+    Value pointer = values.object("", type, Passing.POINTER, false);
+    if (arguments().filter(isOwnable).anyMatch(it -> isKindOf(name, it.spelling()))) {
+      List.copyOf(calls).stream()
+          .filter(it -> it.result().passing() == Passing.CONSTRUCTION)
+          .filter(it -> it.result().spelling().equals(name))
+          .forEach(
+              it ->
+                  calls.add(
+                      new Call(
+                          it.name(),
+                          Kind.HELPER,
+                          "new " + name + it.form(),
+                          it.parameters(),
+                          pointer,
+                          it.overloaded(),
+                          false)));
+    }
+    if (members.isDestructible(type)
+        && clang_Type_getSizeOf(type) > 0
+        && calls.stream().anyMatch(it -> it.result().equals(pointer))) {
+      calls.add(
+          new Call(
+              "delete",
+              Kind.RELEASE,
+              "delete $0",
+              List.of(pointer.named("object")),
+              Value.NOTHING,
+              false,
+              false));
+    }
+  }
+
+  private static boolean isException(CXType type) {
+    return ValueReader.spelled(type).equals("std::exception");
+  }
+
+  /** Those that derive from {@code std::exception} or have such a name, and the usual ones. */
+  private List<String> exceptions(List<CXType> own) {
+    return Stream.concat(
+            own.stream()
+                .filter(
+                    it ->
+                        clang_Type_getSizeOf(it) > 0
+                            && (members.bases(it).stream().anyMatch(InterfaceReader::isException)
+                                || ValueReader.spelled(it).matches("(?i).*(error|exception)")))
+                .sorted(Comparator.comparingInt(it -> -members.bases(it).size()))
+                .map(ValueReader::spelled),
+            STANDARD_EXCEPTIONS.stream())
+        .toList();
+  }
+}

@@ -1,0 +1,222 @@
+package org.farkas.frontend.clang.api;
+
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.api.CppInterface.Call;
+import org.farkas.frontend.clang.api.CppInterface.Passing;
+import org.farkas.frontend.clang.api.CppInterface.Type;
+import org.farkas.frontend.clang.api.CppInterface.Value;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
+/** The few calls with which tests make and read objects of the standard library, and callbacks. */
+@NullMarked
+record StandardTypes(ValueReader values, List<Call> calls, Map<String, Type> classes) {
+  private static final String SEQUENCE = "std::(vector|deque|list)";
+  private static final String SET = "std::(unordered_)?(multi)?set";
+  private static final String STREAM = "std::(i|o|io|istring|ostring|string)stream";
+  private static final String OTHER =
+      "std::(array|pair|tuple|complex|optional|variant|function|chrono::(duration|time_point))";
+  private static final CType.Int SIZE =
+      new CType.Int("unsigned long", Long.SIZE, false, CType.IntKind.OTHER, Long.BYTES);
+  private static final CType.Int BOOL =
+      new CType.Int("bool", Byte.SIZE, false, CType.IntKind.BOOL, 1);
+
+  static boolean isKnown(CXType type) {
+    return CppTypes.text(type).isPresent()
+        || ValueReader.spelled(type).matches(STREAM)
+        || CppTypes.isOwner(type)
+        || CppTypes.template(type).matches(String.join("|", SEQUENCE, SET, CppTypes.MAP, OTHER));
+  }
+
+  /** Adds a type, which must be known or a pointer to a function. */
+  void add(CXType type) {
+    String name = ValueReader.spelled(type);
+    String template = CppTypes.template(type);
+    if (name.matches(STREAM)) {
+      addStreams();
+      return;
+    }
+    String text =
+        CppTypes.text(type).isPresent() ? "$0" : isPrintable(type) ? "farkas_text($0)" : "";
+    define(name, text, List.of());
+    if (type.kind() == CXType_Pointer || template.equals("std::function")) {
+      FakeText.lambda(
+              type.kind() == CXType_Pointer
+                  ? clang_getPointeeType(type)
+                  : CppTypes.argument(type, 0),
+              values)
+          .forEach(it -> construct(name, "(" + it + ")", List.of()));
+    } else if (CppTypes.isOwner(type)) {
+      addOwner(name, CppTypes.argument(type, 0));
+    } else if (CppTypes.text(type).isPresent()) {
+      construct(name, "($0)", values.literal("text", type).stream().toList());
+    } else if (template.matches(String.join("|", SEQUENCE, SET, CppTypes.MAP, "std::array"))) {
+      addContainer(name, type);
+    } else {
+      addWrapper(name, type);
+    }
+  }
+
+  /** Whether {@code farkas_text} can print it. The order of a hash table is not defined. */
+  private boolean isPrintable(CXType type) {
+    String template = CppTypes.template(type);
+    if (type.kind() != CXType_Record || CppTypes.text(type).isPresent()) {
+      return type.kind() == CXType_Record || values.number(type).isPresent();
+    }
+    return template.matches("std::(vector|deque|list|array|(multi)?(set|map)|pair)")
+        && (template.equals("std::pair") ? CppTypes.components(type) : CppTypes.item(type))
+            .stream().allMatch(this::isPrintable);
+  }
+
+  private void define(String name, String text, List<String> bases) {
+    classes.putIfAbsent(name, new Type(values.record(name), bases, false, text, Set.of(), ""));
+  }
+
+  private void construct(String type, String form, List<Value> parameters) {
+    calls.add(
+        Call.helper(
+            type.replaceFirst("<.*", "").replaceFirst(".*\\(.*", "callback"),
+            form,
+            values.object("", type, Passing.CONSTRUCTION, false),
+            parameters.toArray(Value[]::new)));
+  }
+
+  private void method(String type, String name, String form, Value result, List<Value> arguments) {
+    List<Value> all = new ArrayList<>(arguments);
+    all.addFirst(values.object(Call.RECEIVER, type, Passing.REFERENCE, arguments.isEmpty()));
+    calls.add(
+        Call.helper(
+            type.replaceFirst("<.*", "") + "::" + name, form, result, all.toArray(Value[]::new)));
+  }
+
+  /** Reads a part of a constant object. */
+  private void part(String type, String name, String form, CXType part) {
+    Value result = values.result(part);
+    if (result.passing() == Passing.COPY) {
+      result = values.object("", part, Passing.REFERENCE, true);
+    }
+    method(type, name, form, result, List.of());
+  }
+
+  /** Empty if one of them cannot be passed. */
+  private Optional<List<Value>> arguments(List<CXType> types) {
+    List<Value> all =
+        IntStream.range(0, types.size())
+            .boxed()
+            .flatMap(i -> values.parameter("value" + (i + 1), types.get(i)).stream())
+            .toList();
+    return Optional.of(all).filter(_ -> all.size() == types.size());
+  }
+
+  private static String listed(int count) {
+    return IntStream.range(0, count).mapToObj(i -> "$" + i).collect(Collectors.joining(", "));
+  }
+
+  private void addStreams() {
+    if (classes.containsKey("std::stringstream")) {
+      return;
+    }
+    for (String each : List.of("i", "o", "io", "istring", "ostring", "string")) {
+      values.object("", "std::" + each + "stream", Passing.REFERENCE, false);
+    }
+    define("std::istream", "", List.of());
+    define("std::ostream", "", List.of());
+    define("std::iostream", "", List.of("std::istream", "std::ostream"));
+    define("std::istringstream", "", List.of("std::istream"));
+    define("std::ostringstream", "$0.str()", List.of("std::ostream"));
+    define(
+        "std::stringstream", "$0.str()", List.of("std::istream", "std::ostream", "std::iostream"));
+    construct("std::istringstream", "($0)", List.of(ValueReader.text("text")));
+    construct("std::ostringstream", "", List.of());
+    construct("std::stringstream", "", List.of());
+  }
+
+  /** The search finds out whether the pointer may own the object. */
+  private void addOwner(String name, CXType target) {
+    construct(name, "", List.of());
+    Value object = values.result(target);
+    if (object.passing() == Passing.COPY) {
+      Value pointer = values.object("", target, Passing.POINTER, CTypeReader.constant(target));
+      construct(name, "($0)", List.of(pointer.named("object")));
+      method(name, "get", "$0.get()", pointer, List.of());
+    }
+  }
+
+  private void addContainer(String name, CXType type) {
+    String template = CppTypes.template(type);
+    boolean isArray = template.equals("std::array");
+    construct(name, isArray ? "{}" : "", List.of());
+    Optional<Value> literal = values.literal("values", type);
+    literal.ifPresent(it -> construct(name, "($0)", List.of(it)));
+    if (!isPrintable(type)) {
+      method(name, "size", "$0.size()", ValueReader.number("", SIZE), List.of());
+      if (isArray || template.matches(SEQUENCE)) {
+        part(name, "front", "$0.front()", CppTypes.argument(type, 0));
+        part(name, "back", "$0.back()", CppTypes.argument(type, 0));
+      }
+    }
+    if (isArray || literal.isPresent()) {
+      return;
+    }
+    String adds = template.matches(SEQUENCE) ? "push_back" : "emplace";
+    arguments(CppTypes.item(type))
+        .ifPresent(
+            item -> {
+              String form = "$0.%s(%s)".formatted(adds, item.size() == 1 ? "$1" : "$1, $2");
+              method(name, adds, form, Value.NOTHING, item);
+              for (int count = 1;
+                  count <= 4 && item.size() == 1 && item.getFirst().passing() != Passing.MOVE;
+                  count++) {
+                arguments(Collections.nCopies(count, CppTypes.argument(type, 0)))
+                    .ifPresent(it -> construct(name, "{" + listed(it.size()) + "}", it));
+              }
+            });
+  }
+
+  private void addWrapper(String name, CXType type) {
+    List<CXType> parts = CppTypes.components(type);
+    String template = CppTypes.template(type);
+    if (template.equals("std::variant")) {
+      parts.forEach(it -> arguments(List.of(it)).ifPresent(one -> construct(name, "($0)", one)));
+      method(name, "index", "$0.index()", ValueReader.number("", SIZE), List.of());
+      return;
+    }
+    arguments(parts).ifPresent(it -> construct(name, "(" + listed(it.size()) + ")", it));
+    switch (template) {
+      case "std::optional" -> {
+        construct(name, "", List.of());
+        method(name, "has_value", "$0.has_value()", ValueReader.number("", BOOL), List.of());
+        part(name, "value", "*$0", parts.getFirst());
+      }
+      case "std::chrono::duration" -> part(name, "count", "$0.count()", parts.getFirst());
+      case "std::chrono::time_point" ->
+          method(
+              name,
+              "time_since_epoch",
+              "$0.time_since_epoch()",
+              values.result(parts.getFirst()),
+              List.of());
+      case "std::complex" -> {
+        part(name, "real", "$0.real()", parts.getFirst());
+        part(name, "imag", "$0.imag()", parts.getFirst());
+      }
+      default ->
+          IntStream.range(0, parts.size())
+              .forEach(i -> part(name, "get", "std::get<%d>($0)".formatted(i), parts.get(i)));
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package org.farkas.frontend.clang.api;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getTypedefDeclUnderlyingType;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.Syntax;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Declarations that make clang instantiate templates. Libclang shows the members of an instance
+ * only where code names them. A reading asks for probes, and the next reading has their answers.
+ */
+@NullMarked
+final class TemplateProbes {
+  static final String NAMESPACE = "farkas_probes";
+  private static final int MAX_USES = 4;
+  private static final Pattern USE =
+      Pattern.compile("\\b(\\w++)\\s*+<((?:[\\w\\s:,*]|<[\\w\\s:,*]*+>){0,80}+)>");
+
+  /** By the name of a template, how often the project's own code uses some arguments. */
+  private final Map<String, Map<String, Integer>> uses = new HashMap<>();
+
+  /** By what each asks, its text with {@code %} for its name. */
+  private final SequencedMap<String, String> asked = new LinkedHashMap<>();
+
+  private final Map<String, Integer> numbers = new HashMap<>();
+  private final Map<String, AstNode> answers = new HashMap<>();
+  final Set<String> namespaces = new TreeSet<>(Set.of("std"));
+
+  TemplateProbes(Collection<String> callers) {
+    callers.stream()
+        .flatMap(it -> USE.matcher(it).results())
+        .forEach(
+            it ->
+                uses.computeIfAbsent(it.group(1), _ -> new LinkedHashMap<>())
+                    .merge(it.group(2).strip().replaceAll("\\s+", " "), 1, Integer::sum));
+  }
+
+  /** The arguments that a template has most often in tests and examples. */
+  List<String> usedArguments(String template) {
+    return uses.getOrDefault(template, Map.of()).entrySet().stream()
+        .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
+        .map(Map.Entry::getKey)
+        .limit(MAX_USES)
+        .toList();
+  }
+
+  int count() {
+    return asked.size();
+  }
+
+  String text() {
+    List<String> lines = new ArrayList<>();
+    namespaces.forEach(it -> lines.add("using namespace ::" + it + ";"));
+    asked.forEach((key, text) -> lines.add(text.replaceFirst("%", "probe" + numbers.get(key))));
+    return lines.stream()
+        .collect(Collectors.joining("\n", "namespace " + NAMESPACE + " {\n", "\n}\n"));
+  }
+
+  /** Takes the namespace of the probes in a new reading. */
+  void take(List<AstNode> declarations) {
+    answers.clear();
+    declarations.forEach(it -> answers.put(it.spelling(), it));
+  }
+
+  private Optional<AstNode> ask(String key, Supplier<String> text) {
+    asked.computeIfAbsent(key, _ -> text.get());
+    return Optional.ofNullable(
+        answers.get("probe" + numbers.computeIfAbsent(key, _ -> numbers.size())));
+  }
+
+  /** The class that a name stands for, if it is valid. */
+  Optional<CXType> type(String name) {
+    return ask(name, () -> "using % = " + name + ";")
+        .map(it -> clang_getCanonicalType(clang_getTypedefDeclUnderlyingType(it.cursor())))
+        .filter(it -> it.kind() == CXType_Record);
+  }
+
+  /** Using-declarations for the constructors and for some methods of an instance. */
+  List<AstNode> members(String type, Collection<String> names) {
+    return ask(
+            "members of " + type,
+            () ->
+                names.stream()
+                    .map(it -> " using Base::" + it + ";")
+                    .collect(
+                        Collectors.joining(
+                            "",
+                            "struct % : " + type + " { using Base = " + type + "; using Base::Base;",
+                            " };")))
+        .map(AstNode::children)
+        .orElse(List.of());
+  }
+
+  /** The function that a call chooses, if it has this name. */
+  Optional<CXCursor> callee(String call, String name) {
+    return ask(call, () -> "using % = decltype(" + call + ");").stream()
+        .flatMap(Syntax::descendants)
+        .filter(it -> it.kind() == CXCursor_CallExpr)
+        .map(AstNode::referenced)
+        .filter(it -> Cursors.isFunction(it.kind()) && Cursors.name(it).equals(name))
+        .findFirst();
+  }
+}

@@ -1,0 +1,65 @@
+package org.farkas.library.engine;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.farkas.base.DebugLog;
+import org.farkas.base.ToolRun;
+import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.library.api.LibraryApi;
+import org.farkas.library.api.UsageExamples;
+import org.farkas.library.text.CppThunks;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.run.SymbolTable;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The public headers of a C++ library with a thunk for each call. It is a part of the library,
+ * because it has the marked code of inline functions and templates.
+ *
+ * @param api has the calls that compile
+ */
+@NullMarked
+public record ThunkObject(LibraryObject object, LibraryApi api) {
+  /** Clang reports a faulty instance of a template only for the first call that needs it. */
+  private static final int MAX_ROUNDS = 8;
+
+  /** The text before the thunks, with one byte in each char. */
+  public record Headers(String text, List<String> flags, Optional<LibraryObject.Marked> marked) {
+    public static Headers marked(MeasuredSource source, LibraryObject.Marked marked) {
+      return new Headers(marked.text(source), LibraryObject.flagsOf(source), Optional.of(marked));
+    }
+  }
+
+  /** Leaves out the calls that do not compile. */
+  public static ThunkObject compile(
+      CppInterface declared, UsageExamples examples, Headers headers, Path scratch)
+      throws IOException {
+    Path file = scratch.resolve("thunks.cpp");
+    Path object = scratch.resolve("thunks.o");
+    CppInterface left = declared;
+    for (int round = 1; ; round++) {
+      LibraryApi api = LibraryApi.of(left, examples);
+      CppThunks thunks = new CppThunks(api, left, !headers.flags.contains("-fno-exceptions"));
+      Files.writeString(file, headers.text + thunks.text(), StandardCharsets.ISO_8859_1);
+      ToolRun run =
+          LibraryObject.clang(
+              file, headers.flags, LibraryObject.OF_CPP, object, NativeBuild.CPP_TIMEOUT_MILLIS);
+      Set<CppInterface.Call> blamed = run.succeeded() ? Set.of() : thunks.blamed(run.output());
+      if (blamed.isEmpty() || round == MAX_ROUNDS) {
+        LibraryProgram.require(run, "the calls of its headers do not compile");
+        return new ThunkObject(
+            new LibraryObject(object, headers.marked, SymbolTable.linkageOf(object)), api);
+      }
+      DebugLog.log(
+          "%d calls do not compile: %s",
+          blamed.size(), run.output().lines().filter(it -> it.contains("error: ")).limit(12).toList());
+      left = left.without(blamed);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package org.farkas.library.text;
+
+import java.util.Map;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
+/** Numbers and texts of a scenario as C++ expressions. */
+@NullMarked
+final class CppLiterals {
+  private static final Map<String, String> SUFFIXES =
+      Map.of(
+          "int", "",
+          "unsigned int", "u",
+          "long", "L",
+          "unsigned long", "UL",
+          "long long", "LL",
+          "unsigned long long", "ULL");
+
+  private CppLiterals() {}
+
+  /**
+   * A number.
+   *
+   * @param exact whether it must have this type, and not one that converts to it
+   */
+  static String number(String text, CType type, boolean exact) {
+    String plain = ValueText.number(text);
+    boolean isDigits = plain.matches("-?\\d+");
+    return switch (type) {
+      case CType.Enumeration it ->
+          it.constants().stream().anyMatch(each -> each.name().equals(text))
+              ? text
+              : cast(it.spelling(), plain);
+      case CType.Floating it when it.sizeBytes() == Float.BYTES ->
+          plain.startsWith("_") || plain.startsWith("-_")
+              ? cast("float", plain)
+              : (float) Double.parseDouble(text) + "f";
+      case CType.Int it when it.isBool() ->
+          isDigits ? String.valueOf(!plain.equals("0")) : cast("bool", plain);
+      case CType.Int it when it.isChar() && plain.matches("\\d+") && isLetter(plain) ->
+          CharacterText.character(Integer.parseInt(plain));
+      case CType.Int it when exact ->
+          isDigits && SUFFIXES.containsKey(it.spelling()) && !plain.equals("-2147483648")
+              ? plain + SUFFIXES.get(it.spelling())
+              : cast(it.spelling(), plain);
+      default -> plain;
+    };
+  }
+
+  private static boolean isLetter(String code) {
+    return code.length() < 4
+        && Integer.parseInt(code) < 128
+        && CharacterText.readable(Integer.parseInt(code));
+  }
+
+  /** What a result is compared with, without a warning about signs. */
+  static String expected(String text, CType type) {
+    String plain = number(text, type, false);
+    return type instanceof CType.Int it && !it.signed() && plain.matches("\\d+")
+        ? plain + "u"
+        : plain;
+  }
+
+  static String cast(String type, String value) {
+    return "static_cast<%s>(%s)".formatted(type, value);
+  }
+
+  /** A string or view, which may hold NUL. */
+  static String string(String data, String type, boolean exact) {
+    String literal = ValueText.string(data);
+    if (data.indexOf(0) >= 0) {
+      return "%s(%s, %d)".formatted(type, literal, data.length());
+    }
+    return exact ? type + "(" + literal + ")" : literal;
+  }
+}

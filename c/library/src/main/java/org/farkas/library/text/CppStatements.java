@@ -1,0 +1,282 @@
+package org.farkas.library.text;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.frontend.clang.api.CppInterface.Call;
+import org.farkas.frontend.clang.api.CppInterface.Passing;
+import org.farkas.frontend.clang.api.CppInterface.Value;
+import org.farkas.library.api.ApiOperation;
+import org.farkas.library.api.ApiParameter;
+import org.farkas.library.api.ApiParameter.Role;
+import org.farkas.library.api.LibraryApi;
+import org.farkas.library.text.LibraryTest.Expectation;
+import org.farkas.source.CType;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Statement;
+import org.farkas.testcase.scenario.Scenario;
+import org.farkas.testcase.scenario.ScenarioValue;
+import org.jspecify.annotations.NullMarked;
+
+/** The body of a test of a C++ library. Its checks have the macros of GoogleTest. */
+@NullMarked
+public final class CppStatements {
+  private static final int MAX_TYPE_NAME = 48;
+
+  private final LibraryApi api;
+  private final LibraryTest test;
+  private final List<Statement> out = new ArrayList<>();
+  private final List<Statement> closings = new ArrayList<>();
+
+  /** For each variable, the parameter or result that has made it. */
+  private final Map<String, ApiParameter> makers = new HashMap<>();
+
+  private CppStatements(LibraryApi api, LibraryTest test) {
+    this.api = api;
+    this.test = test;
+  }
+
+  public static List<Statement> of(LibraryApi api, LibraryTest test) {
+    CppStatements body = new CppStatements(api, test);
+    if (test.checks().stream().anyMatch(it -> it.kind() == LibraryTest.Kind.CALLS)) {
+      body.line("farkas_calls();");
+    }
+    IntStream.range(0, test.scenario().operations().size()).forEach(body::step);
+    body.out.addAll(body.closings);
+    return body.out;
+  }
+
+  private static Statement text(String code) {
+    return new Statement.Line(new Expression.Text(code));
+  }
+
+  private void line(String code) {
+    out.add(text(code));
+  }
+
+  private void step(int index) {
+    Scenario.Operation step = test.scenario().operations().get(index);
+    ApiOperation operation = api.operation(step).orElseThrow();
+    Call call = operation.cpp().orElseThrow();
+    String expression = expression(step, operation, call);
+    List<Expectation> checks =
+        new ArrayList<>(test.checks().stream().filter(it -> it.step() == index).toList());
+    Optional<Expectation> ofResult =
+        checks.stream()
+            .filter(it -> it.variable().isEmpty() && it.kind() != LibraryTest.Kind.CALLS)
+            .findFirst();
+    ofResult.ifPresent(checks::remove);
+    boolean constructs = call.result().passing() == Passing.CONSTRUCTION;
+    String type = CppSupport.declarable(call.result().spelling());
+    Statement statement;
+    if (step.result().isPresent()) {
+      String name = step.result().get();
+      makers.put(name, operation.result());
+      statement =
+          text(
+              constructs
+                  ? type + " " + name + expression + ";"
+                  : declaration(call.result()) + name + " = " + expression + ";");
+    } else {
+      String value = constructs ? type + (expression.isEmpty() ? "()" : expression) : expression;
+      statement =
+          ofResult
+              .map(it -> CppChecks.of(it, value, operation.result(), this::pointer, api))
+              .orElseGet(
+                  () ->
+                      text(
+                          (constructs || !value.matches("(?s).*\\)|delete .*|.* = .*|.* [^\\w ]+= .*")
+                                  ? "(void)(" + value + ")"
+                                  : value)
+                              + ";"));
+    }
+    out.add(step.times() > 1 ? new Statement.Loop("i", step.times(), statement) : statement);
+    for (Expectation each : checks) {
+      ApiParameter maker = each.variable().isEmpty() ? operation.result() : maker(each.variable());
+      out.add(CppChecks.of(each, subject(each), maker, this::pointer, api));
+    }
+  }
+
+  private static String declaration(Value result) {
+    String type = result.spelling().length() > MAX_TYPE_NAME ? "auto" : result.spelling();
+    String qualified = result.isConstant() ? "const " + type : type;
+    return switch (result.passing()) {
+      case POINTER -> qualified + " *";
+      case REFERENCE -> qualified + " &";
+      default -> type.endsWith("*") ? type : type + " ";
+    };
+  }
+
+  private String expression(Scenario.Operation step, ApiOperation operation, Call call) {
+    List<String> arguments = new ArrayList<>();
+    for (ApiParameter each : operation.parameters()) {
+      ScenarioValue value = step.arguments().getOrDefault(each.name(), new ScenarioValue.Null());
+      arguments.add(
+          each.role() == Role.END && value instanceof ScenarioValue.Scalar(String offset)
+              ? arguments.getLast() + " + " + offset
+              : argument(each, value, call));
+    }
+    String form = call.form();
+    if (form.startsWith("$0.") && arguments.getFirst().startsWith("*")) {
+      arguments.set(0, arguments.getFirst().substring(1));
+      form = "$0->" + form.substring("$0.".length());
+    } else if (form.matches("\\$0[(\\[].*") && arguments.getFirst().startsWith("*")) {
+      arguments.set(0, "(" + arguments.getFirst() + ")");
+    }
+    return CppThunks.filled(form, arguments);
+  }
+
+  private String argument(ApiParameter parameter, ScenarioValue value, Call call) {
+    Value cpp = parameter.cpp().orElseThrow();
+    boolean exact = call.overloaded();
+    return switch (value) {
+      case ScenarioValue.Scalar it -> CppLiterals.number(it.text(), cpp.type(), exact);
+      case ScenarioValue.Composed it -> {
+        String text = composed(it);
+        yield parameter.role() == Role.NUMBER && exact && !cpp.spelling().equals("int")
+            ? CppLiterals.cast(cpp.spelling(), text)
+            : text;
+      }
+      case ScenarioValue.Text _, ScenarioValue.Bytes _ -> {
+        String data = LibraryTest.contents(value);
+        yield switch (cpp.passing()) {
+          case STRING -> CppLiterals.string(data, cpp.spelling(), exact);
+          case ELEMENTS ->
+              cpp.spelling() + (data.isEmpty() ? "{}" : ValueText.list(data, parameter.pointee()));
+          default -> converted(parameter, CType.Int.CHAR, true, ValueText.string(data), exact);
+        };
+      }
+      case ScenarioValue.Made it -> use(parameter, it.name(), call);
+      case ScenarioValue.Address it -> {
+        if (makers.putIfAbsent(it.name(), parameter) == null) {
+          declare(
+              it.name(),
+              parameter,
+              Objects.requireNonNull(test.scenario().objects().get(it.name())));
+        }
+        yield use(parameter, it.name(), call);
+      }
+      default -> exact ? CppLiterals.cast(pointerType(cpp), "nullptr") : "nullptr";
+    };
+  }
+
+  private static String composed(ScenarioValue value) {
+    return value instanceof ScenarioValue.Composed it
+        ? it.form()
+            .replace("$0", composed(it.parts().firstEntry().getValue()))
+            .replaceFirst("^0 \\+ ", "")
+        : ValueText.number(((ScenarioValue.Scalar) value).text());
+  }
+
+  private static String pointerType(Value value) {
+    return value.passing() == Passing.PLAIN
+        ? value.spelling()
+        : (value.isConstant() ? "const " : "") + value.spelling() + " *";
+  }
+
+  private ApiParameter maker(String name) {
+    return Objects.requireNonNull(makers.get(name));
+  }
+
+  /** Whether a variable is its object or refers to it; the others are pointers or arrays. */
+  private boolean isObject(String name) {
+    ApiParameter maker = maker(name);
+    return maker.role() == Role.CELL
+        ? test.scenario().objects().get(name) instanceof ScenarioValue.Scalar
+        : maker.role() == Role.OBJECT && (maker.isByValue() || maker.isReference());
+  }
+
+  private String pointer(String name) {
+    return isObject(name) ? "&" + name : name;
+  }
+
+  private String use(ApiParameter parameter, String name, Call call) {
+    ApiParameter maker = maker(name);
+    Value cpp = parameter.cpp().orElseThrow();
+    if (parameter.role() == Role.VARIABLE || parameter.role() == Role.CELL) {
+      return cpp.passing() == Passing.REFERENCE
+          ? name
+          : parameter.role() == Role.VARIABLE ? "&" + name : pointer(name);
+    } else if (parameter.role() != Role.OBJECT) {
+      CType held = maker.pointee() instanceof CType.Pointer it ? it.pointee() : maker.pointee();
+      return parameter.role() == Role.STREAM
+          ? name
+          : converted(
+              parameter,
+              maker.role() == Role.DATA || maker.role() == Role.ANY ? held.voidAsBytes() : held,
+              maker.isConstant(),
+              pointer(name),
+              call.overloaded());
+    }
+    boolean isReceiver = parameter.name().equals(Call.RECEIVER);
+    boolean needsType =
+        maker.type() != parameter.type()
+            && (isReceiver ? isHidden(maker, parameter, call) : call.overloaded());
+    boolean needsConst =
+isReceiver && call.hasMutableTwin() && !maker.isConstant();
+    if (cpp.passing() == Passing.POINTER) {
+      return needsType ? CppLiterals.cast(pointerType(cpp), pointer(name)) : pointer(name);
+    }
+    String object = isObject(name) ? name : "*" + name;
+    if (needsType) {
+      object = CppLiterals.cast(pointerType(cpp).replaceFirst("\\*$", "&"), object);
+    } else if (needsConst) {
+      object = "farkas_const(" + object + ")";
+    }
+    return cpp.passing() == Passing.MOVE ? "std::move(" + object + ")" : object;
+  }
+
+  /** Whether the class of an object, or one between, has another member of this name. */
+  private boolean isHidden(ApiParameter object, ApiParameter receiver, Call call) {
+    CppInterface.Type base = api.types().get(receiver.type()).cpp().orElseThrow();
+    String ending = "::" + call.simpleName();
+    return (call.overloaded() && base.polymorphic())
+        || api.types().get(object.type()).cpp().orElseThrow().hides().stream()
+            .anyMatch(it -> it.endsWith(ending) && !base.hides().contains(it));
+  }
+
+  /** A pointer to numbers or bytes, as the parameter takes it. */
+  private static String converted(
+      ApiParameter parameter, CType element, boolean isConstant, String pointer, boolean exact) {
+    CType wanted = parameter.pointee();
+    boolean fits =
+        wanted instanceof CType.Void
+            ? !exact
+            : (wanted.equals(element) || (wanted.isChar() && element.isChar()))
+                && (!exact || isConstant == parameter.isConstant());
+    return fits ? pointer : "(" + parameter.cpp().orElseThrow().spelling() + ")" + pointer;
+  }
+
+  private void declare(String name, ApiParameter parameter, ScenarioValue value) {
+    CType type = parameter.pointee().voidAsBytes();
+    String data = LibraryTest.contents(value);
+    Value cpp = parameter.cpp().orElseThrow();
+    if (parameter.role() == Role.VARIABLE) {
+      String pointer =
+          cpp.passing() == Passing.PLAIN ? cpp.spelling().replaceFirst("\\*$", "") : cpp.spelling();
+      line(pointer + name + " = nullptr;");
+    } else if (value instanceof ScenarioValue.Scalar(String text)) {
+      line(api.declare(type, name) + " = " + CppLiterals.number(text, type, false) + ";");
+    } else if (parameter.role() == Role.STREAM) {
+      TestStatements.openStream(name, data).forEach(this::line);
+      closings.add(text("std::fclose(" + name + ");"));
+    } else {
+      line(TestStatements.array(api, name, parameter, value, /* roomForEnd= */ true));
+    }
+  }
+
+  private String subject(Expectation check) {
+    String name = check.variable();
+    if (name.isEmpty()) {
+      return "farkas_calls()";
+    } else if (!check.member().isEmpty()) {
+      return name + (isObject(name) ? "." : "->") + check.member();
+    }
+    return maker(name).role() == Role.STREAM ? name + "_data" : name;
+  }
+}

@@ -1,0 +1,196 @@
+package org.farkas.library.text;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.frontend.clang.api.CppInterface.Call;
+import org.farkas.frontend.clang.api.CppInterface.Passing;
+import org.farkas.frontend.clang.api.CppInterface.Value;
+import org.farkas.library.api.LibraryApi;
+import org.farkas.library.api.PoolType;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The functions through which the search makes each call of a C++ library. Each stands on a line
+ * with its number, so that a compiler's error names the call.
+ *
+ * @param catches false if the library is built without exceptions
+ */
+@NullMarked
+public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$(\\d+)");
+  private static final Pattern BLAMED = Pattern.compile("(?m)^farkas_(thunk|fake):(\\d+):");
+  private static final int LINES_PER_FAKE = 10_000;
+  private static final String UNCHECKED =
+      "__attribute__((no_sanitize(\"address\", \"undefined\", \"coverage\"))) ";
+
+  /** A form with arguments in place of its placeholders. */
+  static String filled(String form, List<String> arguments) {
+    return PLACEHOLDER
+        .matcher(form)
+        .replaceAll(it -> Matcher.quoteReplacement(arguments.get(Integer.parseInt(it.group(1)))));
+  }
+
+  /** What follows the public headers. */
+  public String text() {
+    StringBuilder out = new StringBuilder("\n#line 1 \"farkas_support\"\n");
+    List.of("thunks", "type", "text", "calls").forEach(it -> out.append(CppSupport.part(it)));
+    // The suite that the meter runs has fakes of the same names.
+    out.append("namespace {\n");
+    List<CppInterface.Type> fakes = fakes();
+    for (int i = 0; i < fakes.size(); i++) {
+      out.append("#line %d \"farkas_fake\"\n".formatted(LINES_PER_FAKE * i + 1));
+      out.append(fakes.get(i).definition());
+    }
+    out.append("}\n#line 1 \"farkas_support\"\n").append(classifier());
+    List<String> names = new ArrayList<>();
+    out.append("#line 1 \"farkas_thunk\"\n");
+    for (Call each : cpp.calls()) {
+      names.add("farkas_thunk" + names.size());
+      out.append(
+          "%sstatic void %s(farkas_word *farkas_in, farkas_word *farkas_out) { %s }\n"
+              .formatted(
+                  UNCHECKED,
+                  names.getLast(),
+                  catches
+                      ? "try { %s } catch (...) { farkas_classify(); }".formatted(thunk(each))
+                      : thunk(each)));
+    }
+    return out
+        + "#line 1 \"farkas_support\"\nextern \"C\" {\n"
+        + "extern void (*const farkas_thunks[])(farkas_word *, farkas_word *) = {%s};\n"
+            .formatted(String.join(", ", names))
+        + conversions()
+        + "}\n";
+  }
+
+  /** The fakes that some call makes. */
+  private List<CppInterface.Type> fakes() {
+    Set<String> made =
+        cpp.calls().stream().map(it -> it.result().spelling()).collect(Collectors.toSet());
+    return cpp.classes().values().stream()
+        .filter(it -> !it.definition().isEmpty() && made.contains(it.record().spelling()))
+        .toList();
+  }
+
+  /** The calls that a compiler's messages complain of. */
+  public Set<Call> blamed(String messages) {
+    Set<Call> all = new HashSet<>();
+    for (Matcher place = BLAMED.matcher(messages); place.find(); ) {
+      int line = Integer.parseInt(place.group(2)) - 1;
+      if (place.group(1).equals("thunk")) {
+        all.add(cpp.calls().get(line));
+      } else {
+        String fake = fakes().get(line / LINES_PER_FAKE).record().spelling();
+        cpp.calls().stream().filter(it -> it.result().spelling().equals(fake)).forEach(all::add);
+      }
+    }
+    return all;
+  }
+
+  private String classifier() {
+    if (!catches) {
+      return "";
+    }
+    List<String> all = cpp.exceptions();
+    return IntStream.range(0, all.size())
+        .mapToObj(
+            i ->
+                "catch (const %s &thrown) { farkas_keep_message(&thrown); farkas_extra.thrown = %d; }\n"
+                    .formatted(all.get(i), i + 1))
+        .collect(
+            Collectors.joining(
+                "",
+                "static void farkas_classify() { try { throw; }\n",
+                "catch (...) { farkas_keep(\"\", 0); farkas_extra.thrown = -1; } }\n"));
+  }
+
+  private String conversions() {
+    Set<String> made =
+        cpp.calls().stream()
+            .flatMap(it -> it.result().objectClass().stream())
+            .collect(Collectors.toSet());
+    StringBuilder casts = new StringBuilder();
+    StringBuilder texts = new StringBuilder();
+    for (int i = 0; i < api.types().size(); i++) {
+      PoolType each = api.types().get(i);
+      String name = each.cpp().map(it -> it.record().spelling()).orElse("");
+      for (int base : api.basesOf(each)) {
+        if (made.contains(name) || each.cpp().orElseThrow().definition().isEmpty()) {
+          casts.append(
+              "if (from == %d && to == %d) return farkas_cast<%s>((%s *)object, 0);\n"
+                  .formatted(i, base, api.types().get(base).type(), name));
+        }
+      }
+      String text = each.cpp().map(CppInterface.Type::text).orElse("");
+      if (!text.isEmpty() && made.contains(name)) {
+        texts.append(
+            "if (type == %d) farkas_keep(%s);\n"
+                .formatted(i, filled(text, List.of("(*(const " + name + " *)object)"))));
+      }
+    }
+    return "void *farkas_upcast(int from, int to, void *object) {\n%sreturn 0; }\n".formatted(casts)
+        + "void farkas_show(int type, const void *object) {\n%s}\n".formatted(texts);
+  }
+
+  private static String argument(Value value, int position) {
+    String word = "farkas_in[" + position + "]";
+    String type = CppSupport.declarable(value.spelling());
+    String pointer =
+        "(%s%s *)%s.pointer".formatted(type, value.isConstant() ? " const" : "", word);
+    return switch (value.passing()) {
+      case POINTER -> "(" + pointer + ")";
+      case REFERENCE, COPY, CONSTRUCTION -> "(*" + pointer + ")";
+      case MOVE -> "std::move(*" + pointer + ")";
+      case STRING, ELEMENTS -> {
+        String element =
+            ((CType.Pointer) value.type()).pointee() instanceof CType.Int it
+                ? it.spelling()
+                : ((CType.Floating) ((CType.Pointer) value.type()).pointee()).spelling();
+        String data = "((const %s *)%s.pointer, farkas_lengths[%d])".formatted(element, word, position);
+        yield type.startsWith("std::array<")
+            ? type + "(*" + pointer + ")"
+            : type.equals("std::string_view")
+                ? type + data
+                : "farkas_temporary<%s>%s.get()".formatted(type, data);
+      }
+      case PLAIN ->
+          "((%s)%s.%s)"
+              .formatted(
+                  type,
+                  word,
+                  value.type().isInteger() ? "number" : value.type().isNumber() ? "real" : "pointer");
+    };
+  }
+
+  private static String thunk(Call call) {
+    List<Value> all = call.parameters();
+    String value =
+        filled(
+            call.form(),
+            IntStream.range(0, all.size()).mapToObj(i -> argument(all.get(i), i)).toList());
+    Value result = call.result();
+    String type = CppSupport.declarable(result.spelling());
+    if (result.passing() == Passing.COPY || result.passing() == Passing.CONSTRUCTION) {
+      return ("static_assert(std::is_destructible<%1$s>::value, \"\"); farkas_out->pointer ="
+              + " farkas_scoped(::new (farkas_storage(sizeof(%1$s), alignof(%1$s))) %1$s%2$s);")
+          .formatted(type, result.passing() == Passing.COPY ? "(" + value + ")" : value);
+    } else if (result.passing() == Passing.REFERENCE) {
+      return "const %s &farkas_result = %s; farkas_out->pointer = (void *)__builtin_addressof(farkas_result);"
+          .formatted(type, value);
+    }
+    return switch (result.type()) {
+      case CType.Void _ -> "(void)(" + value + ");";
+      case CType.Pointer _ -> "farkas_out->pointer = (void *)(" + value + ");";
+      case CType.Floating _ -> "farkas_out->real = " + value + ";";
+      default -> "farkas_out->number = (long)(" + value + ");";
+    };
+  }
+}

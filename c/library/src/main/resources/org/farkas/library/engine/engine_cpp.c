@@ -1,0 +1,3 @@
+/* The search of a C++ library. */
+#define FARKAS_CPP 1
+#include "engine.c"

@@ -1,0 +1,43 @@
+/* What the thunks of a C++ library use. It follows preprocessed text, so it has no system macros. */
+union farkas_word { long number; double real; void *pointer; };
+
+extern "C" {
+extern struct farkas_extra_results {
+  void (*destructor)(void *);
+  int thrown, text_size;
+  const char *text;
+} farkas_extra;
+extern long farkas_lengths[];
+extern char farkas_log[240];
+void *farkas_storage(unsigned long size, unsigned long alignment);
+void farkas_keep_text(const char *text, unsigned long size);
+}
+
+#pragma clang attribute push(__attribute__((no_sanitize("address", "undefined", "coverage"))), apply_to = function)
+
+template <typename T> void farkas_destroy(void *object) { static_cast<T *>(object)->~T(); }
+
+template <typename T> void *farkas_scoped(T *object) {
+  farkas_extra.destructor = farkas_destroy<T>;
+  return object;
+}
+
+/* It lies on the heap, where a use after the call is a fault. */
+template <typename T> struct farkas_temporary {
+  T *object;
+  template <typename Element> farkas_temporary(const Element *start, long count) : object(new T(start, start + count)) {}
+  ~farkas_temporary() { delete object; }
+  T &&get() { return static_cast<T &&>(*object); }
+};
+
+/* An ambiguous base gives no object. */
+template <typename Base, typename T>
+auto farkas_cast(T *object, int) -> typename std::enable_if<std::is_convertible<T *, Base *>::value, Base *>::type { return object; }
+template <typename Base> void *farkas_cast(void *, long) { return 0; }
+
+static void farkas_keep(const char *text, unsigned long size) { farkas_keep_text(text, size); }
+template <typename Text> void farkas_keep(const Text &text) { farkas_keep(text.data(), text.size()); }
+static void farkas_keep_message(const std::exception *thrown) { farkas_keep(thrown->what(), __builtin_strlen(thrown->what())); }
+static void farkas_keep_message(const void *) { farkas_keep("", 0); }
+
+#pragma clang attribute pop

@@ -1,0 +1,174 @@
+package org.farkas.emit.cpp;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.emit.cpp.values.CatchChecks;
+import org.farkas.emit.frameworks.CatchStyle;
+import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.source.tree.Printer;
+import org.farkas.source.tree.Statement;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The text of a C++ suite that includes no source file.
+ *
+ * @param framework GoogleTest, Catch2 or doctest; empty for a plain program
+ * @param includes the public headers, after the standard ones
+ * @param missing the symbols that no linked file defines, and that no test reaches
+ */
+@NullMarked
+public record LinkedCppSuite(
+    String unit, Optional<TestFramework> framework, String includes, Collection<String> missing) {
+  private static final String HEAD =
+      """
+      /*
+       * Tests of a library through its public interface, written by Farkas.
+       *
+       * The expected values record what the code did when this file was generated.
+       * A failing test means that the behaviour has changed, not that it is wrong.
+       *
+       * Build and run in this folder: make test_%1$s && ./test_%1$s
+       */
+      """;
+
+  private static final String QUIET =
+      Stream.of("deprecated-declarations", "unused-result", "unused-variable", "unused-but-set-variable")
+          .map("#pragma GCC diagnostic ignored \"-W%s\"\n"::formatted)
+          .collect(Collectors.joining());
+
+  private static final String PROCESSES = "#include <sys/wait.h>\n#include <unistd.h>\n";
+
+  /**
+   * One test.
+   *
+   * @param id its name without {@code test_}; its first word is its group
+   * @param alone whether it changes variables that no test can reset
+   */
+  public record Body(String id, List<Statement> statements, boolean alone) {
+    public String plainText() {
+      return Printer.EXACT.body(statements);
+    }
+  }
+
+  public String fileName() {
+    return "test_" + unit + ".cpp";
+  }
+
+  public Optional<CatchStyle> catchStyle() {
+    return framework.filter(CatchStyle.class::isInstance).map(CatchStyle.class::cast);
+  }
+
+  public List<String> libraries() {
+    return catchStyle()
+        .map(it -> it.libraries(false))
+        .orElse(framework.isEmpty() ? List.of("-pthread") : CppProgram.GOOGLE_TEST);
+  }
+
+  private String stubs() {
+    List<String> all = List.copyOf(missing);
+    return all.stream()
+        .map(
+            it ->
+                "void farkas_missing%1$d() __asm__(\"%2$s\");\nvoid farkas_missing%1$d() { std::abort(); }\n"
+                    .formatted(all.indexOf(it) + 1, it))
+        .collect(
+            Collectors.joining(
+                "", all.isEmpty() ? "" : "/* The library calls these, but no test does. */\n", all.isEmpty() ? "" : "\n"));
+  }
+
+  /**
+   * The whole file.
+   *
+   * @param support definitions that the tests use
+   */
+  public String text(List<Body> tests, String support) {
+    boolean forks = tests.stream().anyMatch(Body::alone);
+    String bodies = tests.stream().map(this::test).collect(Collectors.joining("\n"));
+    String checks =
+        catchStyle()
+            .map(
+                it ->
+                    it.includes(false)
+                        + "\n"
+                        + PROCESSES
+                        + "\n"
+                        + CppSuite.resource("catch.cpp")
+                        + (forks ? "\n" + CppSuite.resource("catch_alone.cpp") : ""))
+            .orElseGet(
+                () ->
+                    framework.isEmpty()
+                        ? PROCESSES + "\n" + CppSuite.resource("plain.cpp")
+                        : "#include <gtest/gtest.h>\n"
+                            + (forks ? "\n" + CppSuite.resource("googletest.cpp") : ""));
+    return HEAD.formatted(unit)
+        + includes
+        + "\n"
+        + checks
+        + CppSuite.helpersNamedIn(bodies)
+        + "\n"
+        + QUIET
+        + "\n"
+        + stubs()
+        + support
+        + bodies
+        + (framework.isEmpty() ? main(tests) : "");
+  }
+
+  private String test(Body test) {
+    String body =
+        Printer.EXACT.body(
+            catchStyle().isEmpty()
+                ? test.statements
+                : test.statements.stream().map(it -> CatchChecks.of(it, test.alone)).toList());
+    if (framework.isEmpty()) {
+      return "static void test_%s() {\n%s}\n".formatted(test.id, body);
+    }
+    String[] words = test.id.split("_", 2);
+    boolean splits = words.length == 2 && !words[1].startsWith("test_") && !words[1].isEmpty();
+    String head =
+        catchStyle().isPresent()
+            ? "TEST_CASE(\"test_%s\")".formatted(test.id)
+            : "TEST(%s, %s)".formatted(words[0], splits ? words[1] : "test_" + test.id);
+    return head + (test.alone ? " { farkas_alone([] {\n%s}); }\n" : " {\n%s}\n").formatted(body);
+  }
+
+  private static String main(List<Body> tests) {
+    return tests.stream()
+        .map(it -> "  failed += farkas_run(++count, \"test_%1$s\", test_%1$s);\n".formatted(it.id))
+        .collect(
+            Collectors.joining(
+                "",
+                "\nint main() {\n  int failed = 0;\n  int count = 0;\n\n",
+                "\n  std::printf(\"1..%d\\n\", count);\n  return failed == 0 ? 0 : 1;\n}\n"));
+  }
+
+  /**
+   * A program that runs each body in a process, and expects nothing.
+   *
+   * @param command builds it with sanitizers
+   */
+  public String findings(List<Body> runs, String support, String command) {
+    StringBuilder out =
+        new StringBuilder(
+            """
+            /*
+             * Public calls that end in a fault of the library, found by Farkas.
+             *
+             * Build and run in this folder:
+             *   %s
+             *   ./findings_%s
+             */
+            """
+                .formatted(command.replace("*/", "*''/"), unit));
+    out.append(includes).append(PROCESSES).append('\n').append(stubs()).append(support);
+    runs.forEach(it -> out.append("static void finding_%s() {\n%s}\n\n".formatted(it.id, it.plainText())));
+    out.append(CppSuite.resource("findings.cpp")).append("\nint main() {\n");
+    for (int i = 0; i < runs.size(); i++) {
+      out.append("  farkas_show_finding(%d, \"finding_%2$s\", finding_%2$s);\n".formatted(i + 1, runs.get(i).id));
+    }
+    return out + "}\n";
+  }
+}
