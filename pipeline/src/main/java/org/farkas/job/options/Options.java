@@ -138,7 +138,7 @@ public final class Options {
               "With values (default), only the value classes of C++ run. With auto, only"
                   + " constructors, accessors and small helpers run. With real, all do.");
   public static final Option<String> LIBRARY =
-      text("library", "auto|on|off", RUN, PROJECT, C, NOT_CPP, SAME_RESULTS)
+      text("library", "auto|on|off", RUN, PROJECT, C, SAME_RESULTS)
           .help(
               "First test a library through its public headers.",
               "By default, only new output folders get this.");

@@ -46,6 +46,20 @@ public interface Project {
     return done;
   }
 
+  /** Whether an earlier stage has written tests, so that every file may wait for a later run. */
+  default boolean hasResults() {
+    return false;
+  }
+
+  /**
+   * The results of code that belongs to none of its modules. Called once, after these.
+   *
+   * @param lacksTime whether some modules were not opened for lack of time
+   */
+  default List<ModuleReport> otherModules(boolean lacksTime) {
+    return List.of();
+  }
+
   /** The modules in a fixed order. */
   List<Source> modules();
 
@@ -121,6 +135,11 @@ public interface Project {
     /** Whether it may be left to a later run, because no stored result needs to be checked. */
     default boolean mayWait() {
       return false;
+    }
+
+    /** Its result if there is no time to open it; empty if it has none then. */
+    default Optional<Done> unopened() {
+      return Optional.empty();
     }
 
     /**

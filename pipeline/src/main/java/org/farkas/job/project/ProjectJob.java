@@ -65,6 +65,9 @@ public final class ProjectJob {
   /** The files that the total budget has left no time to compile. */
   private final List<String> waiting = Collections.synchronizedList(new ArrayList<>());
 
+  /** The same with those that have a result all the same. */
+  private final Set<String> unopened = ConcurrentHashMap.newKeySet();
+
   private final Set<Diagnostic> clusterProblems = ConcurrentHashMap.newKeySet();
 
   public ProjectJob(Project project, ProjectOptions options, UserInterface user, Budget whole) {
@@ -82,11 +85,14 @@ public final class ProjectJob {
     List<Project.Done> done =
         project.confirmed(options.cluster().map(this::modulesOn).orElseGet(this::modules));
     Set<String> failed =
-        Stream.concat(failures.stream().map(ProjectReport.Failure::file), waiting.stream())
+        Stream.concat(failures.stream().map(ProjectReport.Failure::file), unopened.stream())
             .collect(Collectors.toSet());
     List<ModuleReport> modules =
         SharedTargets.join(
-            done.stream().flatMap(each -> each.report().stream()).toList(),
+            Stream.concat(
+                    done.stream().flatMap(each -> each.report().stream()),
+                    project.otherModules(!unopened.isEmpty()).stream())
+                .toList(),
             project.testsAllInstances(failed).and(_ -> !whole.cancelled()));
     failures.sort(Comparator.comparing(ProjectReport.Failure::file));
     List<Untested> untested = untested(done);
@@ -179,7 +185,7 @@ public final class ProjectJob {
     Semaphore slots =
         new Semaphore(together ? MAX_QUEUED_MODULES : isComplete() ? alone : sources.size());
     List<CompletableFuture<Project.Done>> running = new ArrayList<>();
-    boolean compiledAny = false;
+    boolean compiledAny = project.hasResults();
     try (ExecutorService threads = Executors.newCachedThreadPool();
         ReadAhead ahead = new ReadAhead(sources, files, together ? options.cores() : 1)) {
       try {
@@ -239,7 +245,7 @@ public final class ProjectJob {
   }
 
   private void noteShortBudget(long compileMillis) {
-    if (compileMillis
+    if (!project.hasResults() && compileMillis
         > Math.max(options.askedMillis(), options.totalMillis().orElse(Long.MAX_VALUE))) {
       user.note(
           ("warning: compiling alone takes about %s, which is more than --total-budget. The run may"
@@ -250,8 +256,15 @@ public final class ProjectJob {
   }
 
   private Project.Opened leftToLaterRun(Project.Source source) {
-    waiting.add(source.file());
-    return (_, _) -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
+    unopened.add(source.file());
+    return (_, _) ->
+        source
+            .unopened()
+            .orElseGet(
+                () -> {
+                  waiting.add(source.file());
+                  return new Project.Done(Optional.empty(), ExitStatus.DECIDED);
+                });
   }
 
   /** Modules are opened here and in order, so that they claim and reuse as in a local run. */

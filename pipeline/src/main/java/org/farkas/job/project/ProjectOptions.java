@@ -80,12 +80,16 @@ public record ProjectOptions(
     return withTotalMillis(Math.max(least, total - fixedMillis));
   }
 
-  /** The same after a stage that has used some of the total budget. A third is always left. */
-  public ProjectOptions without(long usedMillis) {
+  /**
+   * The same after a stage that has used some of the total budget.
+   *
+   * @param hasResults whether the run is of use without more; else a third is always left
+   */
+  public ProjectOptions without(long usedMillis, boolean hasResults) {
     return totalMillis.isEmpty() || deterministic
         ? this
         : withTotalMillis(
-            Math.max(totalMillis.getAsLong() / 3, totalMillis.getAsLong() - usedMillis));
+            Math.max(hasResults ? 1 : totalMillis.getAsLong() / 3, totalMillis.getAsLong() - usedMillis));
   }
 
   /** The same with another total budget. */

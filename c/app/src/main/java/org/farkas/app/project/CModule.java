@@ -1,5 +1,7 @@
 package org.farkas.app.project;
 
+import org.farkas.app.project.module.MeasuredModule;
+import org.farkas.report.ModuleReport;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -104,7 +106,7 @@ final class CModule implements Project.Source {
 
   @Override
   public long compileMillis() {
-    return stored.filter(each -> each.hasSameSources(layout.root())).isPresent()
+    return needsNoSearch() || stored.filter(each -> each.hasSameSources(layout.root())).isPresent()
         ? 0
         : ModuleCosts.of(Language.of(source.file())).compileMillis(weight());
   }
@@ -112,8 +114,30 @@ final class CModule implements Project.Source {
   @Override
   public boolean mayWait() {
     return project.options.writesSuites()
-        && stored.isEmpty()
+        && isNew();
+  }
+
+  private boolean isNew() {
+    return stored.filter(it -> !it.settings().equals(MeasuredModule.SETTINGS)).isEmpty()
         && project.committed(source).isEmpty();
+  }
+
+  /** Whether library tests cover all of a file that has no suite of its own. */
+  private boolean needsNoSearch() {
+    return project.measured.filter(it -> isNew() && it.isComplete(source.file())).isPresent();
+  }
+
+  /** What library tests leave of it, if they have measured it. */
+  Optional<Integer> targetsLeft() {
+    return project.measured.flatMap(it -> it.targetsLeft(source.file()));
+  }
+
+  @Override
+  public Optional<Project.Done> unopened() {
+    Optional<ModuleReport> report =
+        project.measured.flatMap(it -> it.of(source.file(), source.name()));
+    report.ifPresent(_ -> scope = new ModuleScope(List.of(file()), Map.of(), List.of()));
+    return report.map(it -> ModuleStore.done(it, ExitStatus.DECIDED));
   }
 
   /** Runs the committed suite. Call it before anything in the output folder is written. */
@@ -187,6 +211,9 @@ final class CModule implements Project.Source {
 
   /** Whether it must be read again, whatever functions other modules claim. */
   boolean hasChanged() {
+    if (needsNoSearch()) {
+      return false;
+    }
     ModuleOptions options = options();
     return unchanged(options, settings(request(options).withFlags(), options)).isEmpty();
   }
@@ -208,6 +235,9 @@ final class CModule implements Project.Source {
 
   @Override
   public Project.Opened open() {
+    if (needsNoSearch()) {
+      return (_, _) -> unopened().orElseThrow();
+    }
     ModuleOptions options = options();
     String settings = settings(request(options).withFlags(), options);
     Optional<ModuleState> reusable =

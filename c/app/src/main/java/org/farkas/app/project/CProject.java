@@ -1,5 +1,6 @@
 package org.farkas.app.project;
 
+import org.farkas.app.project.library.MeasuredFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,6 +116,9 @@ public final class CProject implements Project, AutoCloseable {
   private LinkedFiles.@Nullable Shared shared;
   private LibraryOptions libraryOptions = LibraryOptions.OFF;
   private volatile Optional<Libraries.Result> libraries = Optional.empty();
+
+  /** Present if library suites can stand for the files that are not opened. */
+  volatile Optional<MeasuredModules> measured = Optional.empty();
 
   /**
    * Which files make the project.
@@ -296,8 +300,14 @@ public final class CProject implements Project, AutoCloseable {
         options.writesSuites() ? new BuildFiles(this).writeHeader() : ExitStatus.DECIDED;
     long startMillis = whole.nowMillis();
     libraries = ProjectLibraries.run(this, libraryOptions, given, whole);
+    measured =
+        libraries
+            .filter(it -> !it.models().all().isEmpty() && MeasuredModules.suffices(modules.getFirst().options().general().criterion()))
+            .map(it -> new MeasuredModules(this, it.models()));
     ProjectOptions left =
-        given.cluster().isPresent() ? given : given.without(whole.nowMillis() - startMillis);
+        given.cluster().isPresent()
+            ? given
+            : given.without(whole.nowMillis() - startMillis, hasResults());
     order = ModuleOrder.of(modules, layout, left);
     ProjectJob.Outcome outcome = new ProjectJob(this, left, user, whole).run();
     ExitStatus status = outcome.status().and(header);
@@ -343,6 +353,20 @@ public final class CProject implements Project, AutoCloseable {
   @Override
   public List<LibraryReport> libraries() {
     return libraries.map(Libraries.Result::reports).orElse(List.of());
+  }
+
+  @Override
+  public boolean hasResults() {
+    return measured.isPresent() && libraries().stream().anyMatch(it -> !it.passed().isEmpty());
+  }
+
+  @Override
+  public List<ModuleReport> otherModules(boolean lacksTime) {
+    Set<String> seen = new HashSet<>();
+    modules.forEach(it -> seen.addAll(it.scope().unclaimed().keySet()));
+    return measured
+        .orElseGet(() -> new MeasuredModules(this, new MeasuredFiles()))
+        .ofHeaders(seen, lacksTime);
   }
 
   /** Whether a file, named from the root, has a match; false if it cannot be read. */
@@ -450,12 +474,13 @@ public final class CProject implements Project, AutoCloseable {
           .unclaimed()
           .forEach(
               (key, function) -> {
-                if (headerOwners.isSelected(Path.of(function.file())) && accounted.add(key)) {
+                if (headerOwners.isSelected(Path.of(function.file())) && measured.filter(it -> it.hasReported(key)).isEmpty() && accounted.add(key)) {
                   untested.add(function);
                 }
               });
       scope.read().forEach(each -> read.add(Path.of(each)));
     }
+    measured.ifPresent(it -> read.addAll(it.headers));
     List<String> system = modules.stream().flatMap(CModule::systemFolders).distinct().toList();
     Predicate<Path> chosen =
         file -> filter.takes(file) && system.stream().noneMatch(file::startsWith);

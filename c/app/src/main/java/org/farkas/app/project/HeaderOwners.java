@@ -44,6 +44,10 @@ final class HeaderOwners {
     return filter.takes(header) || chosen.contains(name(header));
   }
 
+  boolean belongsTo(Path header, Path module) {
+    return name(header).equals(name(module));
+  }
+
   /** Whether a header, named from the root, belongs to another file than this module. */
   boolean belongsToOther(Path header, Path module) {
     String name = name(header);

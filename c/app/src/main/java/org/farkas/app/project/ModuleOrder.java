@@ -61,7 +61,7 @@ record ModuleOrder(List<String> files) {
 
   private static double targetsPerMilli(CModule module, ProjectLayout layout) {
     String code = CLexer.masked(HeaderText.of(layout.root().resolve(module.file())).text());
-    return (double) TARGET.matcher(code).results().count()
+    return module.targetsLeft().orElseGet(() -> (int) TARGET.matcher(code).results().count())
         / (double) Math.max(1, module.compileMillis());
   }
 }

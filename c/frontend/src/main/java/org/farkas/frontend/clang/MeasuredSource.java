@@ -1,5 +1,7 @@
 package org.farkas.frontend.clang;
 
+import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
+import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 
 import java.io.IOException;
@@ -73,8 +75,12 @@ public record MeasuredSource(
     }
   }
 
-  /** A function with a body. */
-  public record Definition(String name, String qualifiedName, SourceSpan where)
+  /**
+   * A function with a body.
+   *
+   * @param internal whether it has internal linkage
+   */
+  public record Definition(String name, String qualifiedName, SourceSpan where, boolean internal)
       implements SourceFunction {
     @Override
     public boolean fileLocal() {
@@ -188,7 +194,7 @@ public record MeasuredSource(
     DecisionFinder finder = new DecisionFinder(places, text, marks, false);
     finder.function(name, node);
     finder.finish();
-    List<Definition> functions = List.of(new Definition(name, name, places.whereNamed(node)));
+    List<Definition> functions = List.of(new Definition(name, name, places.whereNamed(node), false));
     Model model =
         new Model(file, functions, finder.decisions(), finder.conditions(), finder.switches());
     return new MeasuredSource(
@@ -216,9 +222,9 @@ public record MeasuredSource(
         String qualified =
             cpp ? CppNames.qualified(node.cursor()) : DeclarationDescriber.irName(node);
         String name = cpp ? qualified + " " + functions.size() : qualified;
-        functions.add(new Definition(name, qualified, where));
+        functions.add(new Definition(name, qualified, where, clang_getCursorLinkage(node.cursor()) != CXLinkage_External));
         // Several objects have an inline function of a header, and the linker takes any of them.
-        boolean mutates = !cpp || Path.of(where.file()).equals(request.file());
+        boolean mutates = !cpp || where.file().matches(".*\\.(cc|cpp|cxx|c\\+\\+|C)");
         finder.observe(mutates ? mutants::look : _ -> {});
         finder.function(name, node);
         mutants.function(name, node);

@@ -88,7 +88,11 @@ final class ApiBuilder {
       operations.add(
           new ApiOperation(
               call.name(),
-              call.kind() == CppInterface.Kind.RELEASE ? Purpose.FREE : Purpose.CALL,
+              switch (call.kind()) {
+case FUNCTION, HELPER -> Purpose.CALL;
+case FIXTURE -> Purpose.FIXTURE;
+case RELEASE -> Purpose.FREE;
+},
               withChoices(
                   LengthPairs.of(
                       call.parameters().stream()

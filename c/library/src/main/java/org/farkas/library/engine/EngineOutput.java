@@ -253,7 +253,8 @@ final class EngineOutput {
     String expected =
         switch (kind(check)) {
           case NUMBER ->
-              member
+              api.cpp().isPresent() && member.map(CType.Field::type).orElse(parameter.pointee()).isBool()
+              ? String.valueOf(value != 0) : member
                   .map(it -> ValueText.integer(value, it.type(), List.of(), false))
                   .orElseGet(() -> number(value, parameter));
           case REAL -> Double.toString(Double.longBitsToDouble(value));

@@ -34,9 +34,10 @@ import org.jspecify.annotations.NullMarked;
  * A file of a library, compiled with sanitizers and with the marks of its decisions.
  *
  * @param marked empty if none of its code is measured
+ * @param millis how long its last compilation took
  */
 @NullMarked
-public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Linkage symbols) {
+public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Linkage symbols, long millis) {
   /** A trap would not tell a null pointer from a misaligned one. */
   private static final List<String> CHECKS =
       List.of(
@@ -65,10 +66,13 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
           "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
           OtherFile.RENAMES_MAIN);
 
-  /** The search resets the variables by their sections. */
-  static final List<String> OF_CPP =
-      Stream.concat(OF_LIBRARY.stream(), Stream.of("-fdata-sections", "-ferror-limit=0", "-x", "c++"))
-          .toList();
+  /** The standard library of C++ is most of the code. Only its accesses of memory are checked. */
+  private static final Map<String, String> IGNORED =
+      Map.of(
+          "-fsanitize-ignorelist=",
+          "[undefined]\nsrc:*/include/*c++/*\n",
+          "-fsanitize-coverage-ignorelist=",
+          "fun:_ZNSt*\nfun:_ZNKSt*\nfun:_ZSt*\nfun:_ZN9__gnu_cxx*\nfun:_ZNK9__gnu_cxx*\n");
 
   private static final String C_SWITCH =
       "extern _Bool __farkas_switch_on(int);\n#define %s(k) __farkas_switch_on(%d + k)\n";
@@ -125,7 +129,18 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
     Path file = scratch.resolve("marked" + ending(source));
     Files.writeString(file, marked.text(source), StandardCharsets.ISO_8859_1);
     LibraryObject plain = of(file, flagsOf(source), scratch);
-    return new LibraryObject(plain.object, Optional.of(marked), plain.symbols);
+    return new LibraryObject(plain.object, Optional.of(marked), plain.symbols, plain.millis);
+  }
+
+  /** The flags for C++. The search resets the variables by their sections. */
+  static List<String> ofCpp(Path scratch) throws IOException {
+    List<String> flags = new ArrayList<>(OF_LIBRARY);
+    for (Map.Entry<String, String> each : IGNORED.entrySet()) {
+      Path list = Files.createTempFile(scratch, "ignored", ".txt");
+      flags.add(each.getKey() + Files.writeString(list, each.getValue()));
+    }
+    flags.addAll(List.of("-fdata-sections", "-ferror-limit=0", "-x", "c++"));
+    return flags;
   }
 
   private static String ending(MeasuredSource source) {
@@ -139,7 +154,7 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
   /** A file without marks. */
   public static LibraryObject of(Path file, List<String> flags, Path scratch) throws IOException {
     if (Language.of(file) == Language.CPP) {
-      return compile(file, flags, OF_CPP, scratch.resolve("checked.o"));
+      return compile(file, flags, ofCpp(scratch), scratch.resolve("checked.o"));
     }
     List<String> all = Stream.concat(flags.stream(), OF_LIBRARY.stream()).toList();
     Path code = scratch.resolve("checked.ll");
@@ -189,6 +204,18 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
     return Optional.empty();
   }
 
+  /** What clang says of a file that does not compile; else empty. */
+  public static String errorsOf(Path file, List<String> flags) {
+    ToolRun run =
+        clang(
+            file,
+            flags,
+            List.of("-fsyntax-only", "-ferror-limit=0"),
+            file.resolveSibling("none.o"),
+            NativeBuild.CPP_TIMEOUT_MILLIS);
+    return run.succeeded() ? "" : run.output() + "\n";
+  }
+
   /** Compiles a text without sanitizers; it has one byte in each char. */
   public static Path plain(String text, List<String> flags, Path scratch) throws IOException {
     Path file = Files.writeString(scratch.resolve("plain.c"), text, StandardCharsets.ISO_8859_1);
@@ -208,8 +235,9 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
 
   private static LibraryObject compile(
       Path file, List<String> flags, List<String> last, Path object) throws IOException {
+    long start = System.nanoTime();
     run(file, flags, last, object);
-    return new LibraryObject(object, Optional.empty(), SymbolTable.linkageOf(object));
+    return new LibraryObject(object, Optional.empty(), SymbolTable.linkageOf(object), (System.nanoTime() - start) / 1_000_000);
   }
 
   private static void run(Path file, List<String> flags, List<String> last, Path object) {

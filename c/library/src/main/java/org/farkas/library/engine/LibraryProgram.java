@@ -90,10 +90,6 @@ public final class LibraryProgram {
       }
       """;
 
-  /** The symbols that the standard library and frameworks may define, too. */
-  private static final Pattern SHARED =
-      Pattern.compile("_Z([TGZ]|n[wa]m|d[la]Pv|(N[KRVO]*)?(S[tabsiod]|9__gnu_cxx|10__cxxabiv1))");
-
   private final Path scratch;
   private final Path joined;
   private final boolean cpp;
@@ -116,13 +112,6 @@ public final class LibraryProgram {
     objects.forEach(it -> defined.addAll(it.symbols().defined()));
     this.own = objects.stream().map(LibraryObject::object).toList();
     join(own, joined);
-    if (cpp) {
-      // A suite has its own copies of inline functions, without marks. Strong symbols replace them.
-      change(
-          joined,
-          "--globalize-symbols=",
-          defined.stream().filter(it -> it.startsWith("_Z") && !SHARED.matcher(it).lookingAt()));
-    }
   }
 
   private void change(Path object, String option, Stream<String> lines) throws IOException {
@@ -195,6 +184,9 @@ public final class LibraryProgram {
   private List<String> inputs(String mainFile, UnaryOperator<String> target) {
     List<String> all =
         new ArrayList<>(List.of(runtime(mainFile + (cpp ? "_cpp.c" : ".c"), scratch).toString(), joined.toString()));
+    if (cpp) {
+      all.add("-Wl,--allow-multiple-definition"); // a suite includes fixtures, as the thunks do
+    }
     replacements.forEach(
         (symbol, replacement) ->
             all.add("-Wl,--defsym=__wrap_%s=%s".formatted(symbol, target.apply(replacement))));
@@ -252,8 +244,11 @@ public final class LibraryProgram {
 
   /** Links a program that enters the sandbox. It lies beside its first object. */
   public Path link(Path first, List<String> others, BuildToolchain toolchain) {
+    List<String> inputs = new ArrayList<>(others);
+    // Of two copies of an inline function, only the library's has marks and lines.
+    inputs.add(cpp ? inputs.size() : 0, first.toString());
     return link(
-        Stream.concat(Stream.of(first.toString()), others.stream()).toList(),
+        inputs,
         first.resolveSibling("program"),
         toolchain);
   }

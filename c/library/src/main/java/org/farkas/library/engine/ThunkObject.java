@@ -47,14 +47,15 @@ public record ThunkObject(LibraryObject object, LibraryApi api) {
       LibraryApi api = LibraryApi.of(left, examples);
       CppThunks thunks = new CppThunks(api, left, !headers.flags.contains("-fno-exceptions"));
       Files.writeString(file, headers.text + thunks.text(), StandardCharsets.ISO_8859_1);
+      long start = System.nanoTime();
       ToolRun run =
           LibraryObject.clang(
-              file, headers.flags, LibraryObject.OF_CPP, object, NativeBuild.CPP_TIMEOUT_MILLIS);
+              file, headers.flags, LibraryObject.ofCpp(scratch), object, NativeBuild.CPP_TIMEOUT_MILLIS);
       Set<CppInterface.Call> blamed = run.succeeded() ? Set.of() : thunks.blamed(run.output());
       if (blamed.isEmpty() || round == MAX_ROUNDS) {
         LibraryProgram.require(run, "the calls of its headers do not compile");
         return new ThunkObject(
-            new LibraryObject(object, headers.marked, SymbolTable.linkageOf(object)), api);
+            new LibraryObject(object, headers.marked, SymbolTable.linkageOf(object), (System.nanoTime() - start) / 1_000_000), api);
       }
       DebugLog.log(
           "%d calls do not compile: %s",

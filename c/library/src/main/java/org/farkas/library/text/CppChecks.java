@@ -52,7 +52,7 @@ final class CppChecks {
     return switch (check.kind()) {
       case NUMBER ->
           type.isBool()
-              ? macro(value.equals("0") ? "EXPECT_FALSE" : "EXPECT_TRUE", actual)
+              ? macro(value.equals("false") ? "EXPECT_FALSE" : "EXPECT_TRUE", actual)
               : macro("EXPECT_EQ", actual, argument(CppLiterals.expected(value, type)));
       case REAL -> near(actual, Double.parseDouble(value), type);
       case NULL -> macro("EXPECT_TRUE", actual + " == nullptr");

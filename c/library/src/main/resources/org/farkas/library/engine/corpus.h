@@ -191,6 +191,9 @@ static int is_ordinary_fault(const struct scenario *scenario) {
   const struct step *last = &scenario->steps[run.step];
   for (const struct step *step = scenario->steps; step <= last; step++) {
     int purpose = operation_of(step)->purpose;
+    /* After a change, an object of a class mostly has preconditions that the search cannot see. */
+    const struct parameter *first = parameter_of(step, 0);
+    if (run.fault == NULL_POINTER && types[first->type].is_class && !first->constant && (step < last || step->times > 1)) return 0;
     if (purpose == ZEROED || purpose == FREE || (injects_failure(step) && step + 1 != last)) return 0;
     FOR_PARAMETERS(step) {
       struct parameter *each = parameter_of(step, k);

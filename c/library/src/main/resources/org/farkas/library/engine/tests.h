@@ -275,7 +275,9 @@ static void polish_test(long work) {
   if (!is_stable(&scenario) && (copy(&scenario, &whole), !is_stable(&scenario))) return;
   int key = key_step(&scenario), has_effect = effects[key].changes_state;
   for (int i = 0; i < object_count; i++) has_effect |= objects[i].id == scenario.steps[key].id && !types[objects[i].type].is_data && *objects[i].variable;
-  has_effect |= lacks_checks = observing->count == 0;
+  /* A call that changes nothing needs a check that says so. */
+  lacks_checks = observing->count == 0 || observing->all[observing->count - 1].step < key;
+  has_effect |= lacks_checks;
   shrink_limit = unshared_work + work;
   for (int i = 0; i < MAX_OBSERVERS && has_effect && key < body_size(&scenario); i++) {
     observer_score = 0;

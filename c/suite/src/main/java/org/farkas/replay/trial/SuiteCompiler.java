@@ -1,5 +1,7 @@
 package org.farkas.replay.trial;
 
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -195,7 +197,10 @@ public record SuiteCompiler(
     // Start-up code runs in the order of the objects, so the container comes first.
     List<String> all = new ArrayList<>();
     all.add(ReplayRuntime.object(entry, toolchain.clang(), build.widthFlags(), scratch).toString());
-    Stream.of(objects, build.libraries(), libraries).forEach(all::addAll);
+    // Of two definitions, the linker takes the first, and only the prebuilt objects have marks.
+    Map<Boolean, List<String>> prebuilt =
+        build.libraries().stream().collect(Collectors.partitioningBy(it -> it.endsWith(".o")));
+    Stream.of(prebuilt.getOrDefault(true, List.of()), objects, prebuilt.getOrDefault(false, List.of()), libraries).forEach(all::addAll);
 
     if (build.cpp()) {
       all.add("-lstdc++");

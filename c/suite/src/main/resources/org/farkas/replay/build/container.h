@@ -205,6 +205,9 @@ static void farkas_filter_build(void) {
      device registers. A brk that returns 0 makes malloc use mmap, which stays clear of them. */
   farkas_filter_add(farkas_equal, __NR_brk, 0, 1);
   farkas_filter_add(farkas_give, SECCOMP_RET_ERRNO | 0, 0, 0);
+  /* Without clone3, the C library starts a thread with clone, which a trial may call. */
+  farkas_filter_add(farkas_equal, 435 /* clone3 */, 0, 1);
+  farkas_filter_add(farkas_give, SECCOMP_RET_ERRNO | 38 /* ENOSYS */, 0, 0);
   farkas_filter_signals_of_children(farkas_landlock_version >= 6);
 #endif
 #ifdef FARKAS_CONTAINER_FOR_FRAMEWORKS

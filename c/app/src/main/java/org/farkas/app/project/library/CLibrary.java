@@ -155,8 +155,8 @@ final class CLibrary extends OpenLibrary {
     missing.forEach(it -> replacements.remove(it.name()));
   }
 
-  private Stream<LibraryFile> definers(FunctionInfo function) {
-    return files.stream().filter(it -> it.symbols().defined().contains(function.name()));
+  private Stream<ModuleSource> definers(FunctionInfo function) {
+    return files.stream().filter(it -> it.symbols().defined().contains(function.name())).map(LibraryFile::source);
   }
 
   private LibraryApi api(boolean withInline) {
@@ -203,7 +203,7 @@ final class CLibrary extends OpenLibrary {
   @Override
   Stream<String> functions() {
     return exposed.functions().stream()
-        .filter(it -> definers(it).allMatch(file -> context.isMeasured(file.source())))
+        .filter(it -> definers(it).allMatch(context::isMeasured))
         .map(FunctionInfo::spelling);
   }
 
@@ -248,7 +248,7 @@ final class CLibrary extends OpenLibrary {
       others.add(
           OtherFile.behind(
               others,
-pathOf(file),
+pathOf(file.source()),
               flags));
     }
     SupportText support = support(context.tests()::relativize);

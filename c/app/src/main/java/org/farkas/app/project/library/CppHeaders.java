@@ -26,9 +26,12 @@ import org.jspecify.annotations.NullMarked;
 record CppHeaders(List<Path> headers, CppInterface declared) {
   private static final int MAX_ATTEMPTS = 6;
 
-  /** Leaves out the headers that do not compile after the others. */
+  /**
+   * Leaves out the headers that do not compile after the others. A project of one file without
+   * headers is its own header, and so are the files of fixtures.
+   */
   static CppHeaders of(
-      List<LibraryFile> files, List<String> flags, ProjectTexts texts, LibraryContext context)
+      List<LibraryFile> files, List<Path> ofFixtures, List<String> flags, ProjectTexts texts, LibraryContext context)
       throws IOException {
     List<Path> included =
         files.stream()
@@ -37,6 +40,14 @@ record CppHeaders(List<Path> headers, CppInterface declared) {
             .filter(it -> it.startsWith(context.root()) && context.sources().measured().test(it))
             .toList();
     List<Path> headers = new ArrayList<>(choose(included, flags, texts, context));
+    if (headers.isEmpty() && files.size() == 1 && files.getFirst().sources().size() == 1 && !files.getFirst().hasMain() && context.sources().isTree()) {
+      headers.add(context.root().resolve(files.getFirst().source().file()));
+    }
+    ofFixtures.stream()
+        .filter(it -> files.stream().flatMap(file -> file.sources().stream()).noneMatch(source -> source.file().equals(it)))
+        .map(context.root()::resolve)
+        .filter(it -> !headers.contains(it))
+        .forEach(headers::add);
     for (int attempt = 1; attempt <= MAX_ATTEMPTS && !headers.isEmpty(); attempt++) {
       InterfaceReader.Result read =
           InterfaceReader.read(

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.app.project.sources.ModuleSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,6 +46,9 @@ import org.jspecify.annotations.NullMarked;
 /** A C++ library. Its suite links the unchanged sources, and no test of it calls the system. */
 @NullMarked
 final class CppLibrary extends OpenLibrary {
+  /** To compile the tests that one call leads to. */
+  private static final long MILLIS_PER_CALL = 35;
+
   private final CppHeaders exposed;
   private final UsageExamples examples;
   private final ThunkObject thunks;
@@ -60,14 +64,16 @@ final class CppLibrary extends OpenLibrary {
   CppLibrary(
       String unit,
       List<LibraryFile> own,
+      List<LibraryOptions.Fixture> fixtures,
       Optional<String> storedFramework,
       ProjectTexts texts,
       LibraryContext context)
       throws IOException {
     super(unit, own, context);
     List<String> flags = forTests(LibraryFile.checkedFlags(own.getFirst().source(), context));
-    this.exposed = CppHeaders.of(own, flagsOfCalls(), texts, context);
-    CppInterface declared = exposed.declared();
+    this.exposed = CppHeaders.of(own, fixtures.stream().map(LibraryOptions.Fixture::file).toList(), flagsOfCalls(), texts, context);
+    files.removeIf(it -> exposed.headers().contains(context.root().resolve(it.source().file())));
+    CppInterface declared = withFixtures(exposed.declared(), fixtures);
     this.examples =
         new UsageExamples(
             declared.calls().stream().map(CppInterface.Call::simpleName).collect(Collectors.toSet()),
@@ -111,22 +117,36 @@ final class CppLibrary extends OpenLibrary {
             exposed.preamble(context.tests()::relativize),
             program.undefined(ofSources, linkFlags(), toolchain));
     DebugLog.log(
-        "%s has %d operations from %s; it calls %s",
-        unit, api().operations().size(), exposed.headers(), replacements.keySet());
+        "%s has %d operations from %d headers; it calls %s",
+        unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
+  }
+
+  private static CppInterface withFixtures(CppInterface all, List<LibraryOptions.Fixture> fixtures) {
+    for (LibraryOptions.Fixture each : fixtures) {
+      if (all.calls().stream().noneMatch(it -> it.name().equals(each.function()))) {
+        throw LibraryProgram.failure(
+            "%s has no function %s that a test can call; correct the fixtures"
+                .formatted(each.file(), each.function()));
+      }
+    }
+    return all.withFixtures(
+        fixtures.stream().map(LibraryOptions.Fixture::function).collect(Collectors.toSet()));
   }
 
   private Set<CppInterface.Call> restricted(CppInterface declared) {
-    Map<String, List<LibraryFile>> definers = new TreeMap<>();
-    files.forEach(
-        file ->
-            file.measured().stream()
-                .flatMap(it -> it.model().functions().stream())
-                .forEach(
-                    it -> definers.computeIfAbsent(it.qualifiedName(), _ -> new ArrayList<>()).add(file)));
+    Map<String, ModuleSource> definers = new TreeMap<>();
+    for (LibraryFile file : own) {
+      for (var function : file.measured().map(it -> it.model().functions()).orElse(List.of())) {
+        definers.putIfAbsent(
+            function.qualifiedName(),
+            file.sources().stream()
+                .filter(it -> Path.of(function.where().file()).endsWith(it.file()))
+                .findFirst()
+                .orElse(file.source()));
+      }
+    }
     return declared.calls().stream()
-        .filter(
-            it ->
-                !isUnrestricted(it.name(), definers.getOrDefault(it.name(), List.of()).stream().limit(1)))
+        .filter(it -> !isUnrestricted(it.name(), Stream.ofNullable(definers.get(it.name()))))
         .collect(Collectors.toSet());
   }
 
@@ -152,11 +172,16 @@ final class CppLibrary extends OpenLibrary {
   }
 
   private List<String> flagsOfCalls() {
-    return forTests(files.getFirst().flags().original());
+    return forTests(own.getFirst().flags().original());
   }
 
   private List<String> linkFlags() {
-    return suiteFlags(files.getFirst()).stream().filter("-fopenmp"::equals).toList();
+    return suiteFlags(own.getFirst()).stream().filter("-fopenmp"::equals).toList();
+  }
+
+  /** About how long the trial of a new suite takes, from the time for the thunks. */
+  long trialMillis() {
+    return 2 * thunks.object().millis() + MILLIS_PER_CALL * api().operations().size();
   }
 
   @Override
@@ -210,16 +235,13 @@ final class CppLibrary extends OpenLibrary {
   }
 
   private List<SuiteBuild.Part> sources() {
-    return files.stream()
-        .map(
-            it ->
-                new SuiteBuild.Part(
-                    pathOf(it),
-                    Stream.concat(
-                            suiteFlags(it).stream(),
-                            Stream.of(OtherFile.RENAMES_MAIN).filter(_ -> it.hasMain()))
-                        .toList()))
-        .toList();
+    List<SuiteBuild.Part> parts = new ArrayList<>();
+    for (LibraryFile each : files) {
+      List<String> flags = new ArrayList<>(suiteFlags(each));
+      flags.addAll(each.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
+      each.sources().forEach(it -> parts.add(new SuiteBuild.Part(pathOf(it), flags)));
+    }
+    return parts;
   }
 
   @Override
@@ -230,7 +252,7 @@ final class CppLibrary extends OpenLibrary {
         SuiteBuild.ofCpp(
                 suite.fileName(),
                 Stream.concat(
-                        forTests(suiteFlags(files.getFirst())).stream(),
+                        forTests(suiteFlags(own.getFirst())).stream(),
                         suite.catchStyle().map(CatchStyle::flag).stream())
                     .toList(),
                 sources(),
@@ -247,7 +269,7 @@ final class CppLibrary extends OpenLibrary {
     String command =
         Stream.of(
                 List.of("c++", "-g", "-w", "-fsanitize=address,undefined"),
-                forTests(suiteFlags(files.getFirst())),
+                forTests(suiteFlags(own.getFirst())),
                 List.of(program + ".cpp"),
                 sources().stream().map(SuiteBuild.Part::source).toList(),
                 List.of("-o", program))

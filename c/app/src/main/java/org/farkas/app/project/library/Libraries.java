@@ -36,10 +36,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Libraries {
   /** The share of a total budget for building and searching. */
-  private static final double SHARE = 0.3;
+  private static final double SHARE = 0.4;
 
   /** In C++, the compilers take longer, and the searches of single functions add less. */
-  private static final double CPP_SHARE = 0.4;
+  private static final double CPP_SHARE = 0.88;
 
   private static final long DEFAULT_MILLIS = 60_000;
   private static final long LEAST_COMPILE_MILLIS = 20_000;
@@ -53,7 +53,7 @@ public final class Libraries {
   private final boolean addsLanguages;
 
   /** The suites, and what they show. */
-  public record Result(List<LibraryReport> reports, LibraryCredit credit) {}
+  public record Result(List<LibraryReport> reports, LibraryCredit credit, MeasuredFiles models) {}
 
   private Libraries(LibraryContext context, LibraryOptions wishes, boolean addsLanguages) {
     this.addsLanguages = addsLanguages;
@@ -69,7 +69,7 @@ public final class Libraries {
                 new Measurement(context.root()),
                 new ArrayList<>(),
                 new RecordedCalls(),
-                new ArrayList<>()));
+                new ArrayList<>()), new MeasuredFiles());
     unjudged.forEach(it -> taken.add(it.unit()));
   }
 
@@ -163,10 +163,8 @@ public final class Libraries {
       return;
     }
     context.user().status("library", "testing through the public interface");
-    boolean hurries =
-        unjudged.isEmpty() && options.totalMillis().isPresent() && !options.deterministic();
     Budget compiling =
-        hurries ? context.whole().slice(Math.max(millis, LEAST_COMPILE_MILLIS)) : context.whole();
+        hurries() && unjudged.isEmpty() ? context.whole().slice(Math.max(Math.min(millis, options.totalMillis().orElse(0) / 2), LEAST_COMPILE_MILLIS)) : context.whole();
     List<LibraryFile> files = LibraryFile.of(ofC, 0, context, compiling);
     List<LibraryFile> cppFiles = new ArrayList<>();
     if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
@@ -176,7 +174,7 @@ public final class Libraries {
     }
     DebugLog.log("the libraries are compiled after %d ms", time.elapsedMillis());
     ProjectTexts texts = new ProjectTexts(context);
-    long left = Math.max(millis / 3, time.remainingMillis());
+    long left = Math.max(millis / 4, time.remainingMillis());
     ToLongFunction<List<LibraryFile>> part =
         group -> left * slots(group) / Math.max(1, slots(files) + slots(cppFiles));
     if (wants(Language.C)) {
@@ -203,7 +201,7 @@ public final class Libraries {
   }
 
   private void runOne(String target, List<LibraryFile> group, ProjectTexts texts, long millis) {
-    List<String> names = group.stream().map(it -> it.source().file().toString()).toList();
+    List<String> names = group.stream().flatMap(it -> it.sources().stream()).map(it -> it.file().toString()).toList();
     Optional<StoredLibrary> stored =
         unjudged.stream()
             .filter(it -> it.language() == group.getFirst().language())
@@ -217,22 +215,41 @@ public final class Libraries {
     attempt(
             unit,
             () -> {
+              Budget share = context.time(millis);
               OpenLibrary library =
                   context.run(
                       it ->
                           it.getFirst().language() == Language.C
-                              ? new CLibrary(unit, it, wishes.fixtures(), texts, context)
-                              : new CppLibrary(unit, it, stored.map(each -> each.build().framework()), texts, context), group);
+                              ? new CLibrary(unit, it, fixturesIn(Language.C), texts, context)
+                              : new CppLibrary(unit, it, fixturesIn(Language.CPP), stored.map(each -> each.build().framework()), texts, context), group);
               if (stored.isPresent() || isWorthSearching(library)) {
                 result.reports.add(
                     context.run(
                         it ->
                             new LibraryRun(it, stored)
-                                .run(new LibrarySeeds(it, texts), millis, result.credit),
+                                .run(new LibrarySeeds(it, texts), () -> searchMillis(it, millis, share), result.credit),
                         library));
+                result.models.add(library);
               }
             })
         .ifPresent(problem -> stored.ifPresent(it -> notCompared(it, problem)));
+  }
+
+  /** In C++, the builds before a search and its trial would overrun a total budget. */
+  private long searchMillis(OpenLibrary library, long millis, Budget share) {
+    return library instanceof CppLibrary it && hurries()
+        ? Math.max(millis / 8, share.remainingMillis() - it.trialMillis())
+        : millis;
+  }
+
+  private List<LibraryOptions.Fixture> fixturesIn(Language language) {
+    return wishes.fixtures().stream()
+        .filter(it -> it.file().toString().endsWith(".c") == (language == Language.C))
+        .toList();
+  }
+
+  private boolean hurries() {
+    return context.options().totalMillis().isPresent() && !context.options().deterministic();
   }
 
   /** A single file needs a second suite only if its callers pass objects or callbacks. */
@@ -247,7 +264,7 @@ public final class Libraries {
 
   private String newName(String target, List<LibraryFile> group) {
     String plain =
-        group.size() == 1 || !context.sources().isTree()
+        (group.size() == 1 && group.getFirst().sources().size() == 1) || !context.sources().isTree()
             ? group.getFirst().source().name()
             : "project";
     String stem =

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.app.GenerateOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,14 +27,14 @@ import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A compiled file of a library.
+ * A compiled file of a library, or a {@linkplain FileBatches batch} of files.
  *
  * @param flags for clang, with absolute paths
  * @param headers those of the project that it includes, with absolute paths
  */
 @NullMarked
 record LibraryFile(
-    ModuleSource source,
+    List<ModuleSource> sources,
     ClangFlags flags,
     Set<Path> headers,
     Optional<MeasuredSource> measured,
@@ -41,46 +42,69 @@ record LibraryFile(
 
   /** Compiles each file once. Their slots start at some number. */
   static List<LibraryFile> of(List<ModuleSource> sources, int firstSlot, LibraryContext context, Budget time) {
-    List<Optional<MeasuredSource>> read =
-        context.map(
-            sources,
-            it -> {
-              requireTime(time);
-              try (var _ = Activity.READING.start()) {
-                return MeasuredSource.read(
-                    new MeasuredSource.Request(
-                        context.root().resolve(it.file()),
-                        Language.of(it.file()),
-                        checkedFlags(it, context),
-                        context.of(it).general().criterion().onRequest(),
-                        context.sources().measured(),
-                        context.options().writesSuites() && Language.of(it.file()) == Language.C,
-                        context.options().writesSuites()
-                            && context.of(it).general().work().strengthen()),
-                    context.newFolder());
-              }
-            });
+    List<Read> read =
+        context.map(new FileBatches(context).of(sources), it -> read(it, context, time)).stream()
+            .flatMap(List::stream)
+            .toList();
     List<Optional<LibraryObject.Marked>> marks = new ArrayList<>();
-    for (Optional<MeasuredSource> each : read) {
+    for (Read each : read) {
       int first = firstSlot + marks.stream().flatMap(Optional::stream).mapToInt(it -> it.marks().slots()).sum();
       marks.add(
-          each.map(it -> new LibraryObject.Marked(it.model(), new HitMarks(it.model()), first)));
+          each.text.map(it -> new LibraryObject.Marked(it.model(), new HitMarks(it.model()), first)));
     }
     return context.map(
-        IntStream.range(0, sources.size()).boxed().toList(),
+        IntStream.range(0, read.size()).boxed().toList(),
         i -> {
           requireTime(time);
-          if (read.get(i).isEmpty()) {
-            return unmarked(sources.get(i), context);
+          List<ModuleSource> batch = read.get(i).batch;
+          if (read.get(i).text.isEmpty()) {
+            return unmarked(batch.getFirst(), context);
           }
-          MeasuredSource text = read.get(i).orElseThrow();
+          MeasuredSource text = read.get(i).text.orElseThrow();
           return new LibraryFile(
-              sources.get(i),
-              flags(sources.get(i), context),
+              batch,
+              flags(batch.getFirst(), context),
               headersIn(text.text()),
-              read.get(i),
+              Optional.of(text),
               LibraryObject.of(text, marks.get(i).orElseThrow(), context.newFolder()));
         });
+  }
+
+  /** The text is empty for a single file in which nothing is measured. */
+  private record Read(List<ModuleSource> batch, Optional<MeasuredSource> text) {}
+
+  private static List<Read> read(List<ModuleSource> batch, LibraryContext context, Budget time)
+      throws IOException {
+    requireTime(time);
+    ModuleSource first = batch.getFirst();
+    GenerateOptions options = context.of(first).general();
+    Language language = Language.of(first.file());
+    boolean searches = context.options().writesSuites();
+    Optional<MeasuredSource> text;
+    try (var _ = Activity.READING.start()) {
+      text =
+          MeasuredSource.read(
+              new MeasuredSource.Request(
+                  new FileBatches(context).file(batch),
+                  language,
+                  checkedFlags(first, context),
+                  options.criterion().onRequest(),
+                  context.sources().measured(),
+                  searches && language == Language.C,
+                  searches && options.work().strengthen()),
+              context.newFolder());
+    }
+    if (batch.size() == 1 || text.filter(it -> !FileBatches.mixesFunctions(it)).isPresent()) {
+      return List.of(new Read(batch, text));
+    }
+    List<Read> halves = new ArrayList<>(read(batch.subList(0, batch.size() / 2), context, time));
+    halves.addAll(read(batch.subList(batch.size() / 2, batch.size()), context, time));
+    return halves;
+  }
+
+  /** The first of its files. All have the same flags. */
+  ModuleSource source() {
+    return sources.getFirst();
   }
 
   private static void requireTime(Budget time) {
@@ -93,7 +117,7 @@ record LibraryFile(
   static LibraryFile unmarked(ModuleSource source, LibraryContext context) throws IOException {
     ClangFlags flags = flags(source, context);
     return new LibraryFile(
-        source,
+        List.of(source),
         flags,
         Set.of(),
         Optional.empty(),
@@ -117,7 +141,7 @@ record LibraryFile(
   }
 
   Language language() {
-    return Language.of(source.file());
+    return Language.of(source().file());
   }
 
   static ClangFlags flags(ModuleSource source, LibraryContext context) {

@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import org.farkas.base.DiagnosticException;
+import org.farkas.source.language.Language;
 import org.farkas.frontend.clang.MeasuredSource;
 import java.util.function.UnaryOperator;
 import java.io.IOException;
@@ -62,10 +64,17 @@ final class LibraryMutants {
       }
       starts.add(mutants.owners.size());
     }
+    // A compilation that is stopped gains nothing.
+    long allowed = Math.max(LEAST_COMPILE_MILLIS, searchMillis / 3);
+    long expected =
+        library.files.stream().mapToLong(it -> it.compiled().millis()).sum() / context.options().cores();
+    if (library.language == Language.CPP && !context.options().deterministic() && 2 * expected > allowed) {
+      return mutants;
+    }
     Budget time =
         context.options().deterministic()
             ? context.whole()
-            : context.time(Math.max(LEAST_COMPILE_MILLIS, searchMillis / 2));
+            : context.time(allowed);
     List<Path> objects =
         context.map(
             IntStream.range(0, library.files.size()).boxed().toList(),
@@ -84,14 +93,20 @@ final class LibraryMutants {
       throws IOException {
     int[] own =
         IntStream.range(first, end).filter(i -> functions.test(owners.get(i))).toArray();
-    Optional<Path> object =
-        own.length == 0
-            ? Optional.empty()
-            : LibraryObject.mutated(
-                library.files.get(file).measured().orElseThrow(),
-                first,
-                time,
-                library.context.newFolder());
+    Optional<Path> object;
+    try {
+      object =
+          own.length == 0
+              ? Optional.empty()
+              : LibraryObject.mutated(
+                  library.files.get(file).measured().orElseThrow(),
+                  first,
+                  time,
+                  library.context.newFolder());
+    } catch (DiagnosticException e) {
+      DebugLog.log("a file gets no mutants: %s", e.diagnostic().message());
+      return Optional.empty();
+    }
     synchronized (wanted) {
       object.ifPresent(_ -> IntStream.of(own).forEach(wanted::set));
     }
@@ -134,7 +149,7 @@ final class LibraryMutants {
         weak.add(each.getKey());
       }
     }
-    DebugLog.log("functions with many surviving mutants: %s", weak);
+    DebugLog.log("%d functions have many surviving mutants", weak.size());
     return weak;
   }
 

@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.base.DiagnosticException;
@@ -23,16 +25,19 @@ public record LibraryOptions(Mode mode, List<Fixture> fixtures) {
 
   /** A function that builds a valid object, in a file that is named from the project's root. */
   public record Fixture(Path file, String function) {
+    private static final Pattern FORM =
+ Pattern.compile("([^\0]+\\.(?:c|cc|cpp|cxx|hh|hpp|hxx)):(\\w+(?:::\\w+)*)");
+
     /** Reads {@code FILE:FUNCTION}. */
     public static Fixture parse(String text) {
-      if (!text.matches("[^\0]+\\.c:\\w+")) {
+      Matcher parts = FORM.matcher(text);
+      if (!parts.matches()) {
         throw DiagnosticException.user(
             "bad-option",
-            "a fixture must be FILE.c:FUNCTION, not '" + text + "'",
+            "a fixture must be FILE:FUNCTION with a C or C++ file, not '" + text + "'",
             "write, for example, test/fixtures.c:small_config");
       }
-      int colon = text.lastIndexOf(':');
-      return new Fixture(Path.of(text.substring(0, colon)).normalize(), text.substring(colon + 1));
+      return new Fixture(Path.of(parts.group(1)).normalize(), parts.group(2));
     }
   }
 }

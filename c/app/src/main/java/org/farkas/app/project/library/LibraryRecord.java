@@ -145,7 +145,7 @@ final class LibraryRecord {
   OutputFile file(Draft suite, Ownership team) {
     StoredLibrary.Header header =
         new StoredLibrary.Header(
-            library.files.stream().map(it -> it.source().file().toString()).toList(),
+            Stream.concat(library.own.stream(), library.files.stream()).flatMap(it -> it.sources().stream()).map(it -> it.file().toString()).distinct().toList(),
             suite.build());
     SuiteRecord record =
         new SuiteRecord(

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import java.util.function.LongSupplier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -97,7 +98,7 @@ final class LibraryRun {
   }
 
   /** Credits the passing tests of the suite as it stands afterwards. */
-  LibraryReport run(LibrarySeeds seeds, long millis, LibraryCredit credit) throws IOException {
+  LibraryReport run(LibrarySeeds seeds, LongSupplier searchMillis, LibraryCredit credit) throws IOException {
     Measurement into = credit.coverage();
     Set<String> dropped = new HashSet<>(judge());
     if ((changes.isEmpty() || !dropped.isEmpty()) && context.options().writesSuites()) {
@@ -118,7 +119,7 @@ final class LibraryRun {
                     seeds,
                     wanted,
                     it -> changed.contains(it) && context.options().existing().isEmpty(),
-                    millis));
+                    searchMillis.getAsLong()));
       }
       write();
     } else {
@@ -248,13 +249,15 @@ final class LibraryRun {
       throws IOException {
     Budget time = context.time(millis);
     LibraryMutants mutants = LibraryMutants.build(library, needsTest, millis);
+    // The time for the mutants' build is a part of the search's.
+    long left = Math.max(millis / 2, time.remainingMillis());
     Path engine = library.engine();
     LibrarySearch.Result found =
         LibrarySearch.run(
             engine,
             library.api(),
             seeds.request(
-                open(wanted), mutants.unreached(), needsTest, record.scenarios(), millis));
+                open(wanted), mutants.unreached(), needsTest, record.scenarios(), left));
     add(found);
     mutants.take(found);
     List<String> unseen = found.unseen().stream().filter(needsTest).sorted().toList();

@@ -36,7 +36,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
   BitSet slotsOf(Predicate<String> functions) {
     BitSet all = new BitSet();
     Optional<Measurement> existing =
-        library.context.of(library.files.getFirst().source()).existing();
+        library.context.of(library.own.getFirst().source()).existing();
     library
         .marks()
         .forEach(
@@ -70,14 +70,15 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
       Stream<Scenario> stored,
       long mostMillis) {
     ProjectOptions options = library.context.options();
+    long forMutants = Math.min(mostMillis / 3, MILLIS_PER_MUTANT * mutants.cardinality());
     long millis =
-        Math.max(500, Math.min(mostMillis, 2_000 + MILLIS_PER_SLOT * wanted.cardinality()));
+        Math.max(500, Math.min(mostMillis - forMutants, 2_000 + MILLIS_PER_SLOT * wanted.cardinality()));
     UsageExamples own = new UsageExamples(Set.of(), Set.of());
-    library.files.forEach(
+    library.own.stream().flatMap(it -> it.sources().stream()).forEach(
         it ->
             own.read(
                 ProjectFiles.text(
-                    library.context.root().resolve(it.source().file()),
+                    library.context.root().resolve(it.file()),
                     StandardCharsets.ISO_8859_1)));
     Stream<String> given =
         library.options.contract().samples().stream()
@@ -91,7 +92,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
             millis * 5 / 6,
             Math.min(1_500, 20L * wanted.cardinality()) + millis / 5,
             200 + millis / 6,
-            Math.min(mostMillis / 2, 300 + MILLIS_PER_MUTANT * mutants.cardinality())),
+            300 + forMutants),
         slots(),
         wanted,
         mutants,

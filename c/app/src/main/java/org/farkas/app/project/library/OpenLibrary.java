@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.app.project.sources.ModuleSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,7 +28,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   final String unit;
+
+  /** Its sources. */
+  final List<LibraryFile> own;
+
+  /** What its suite is linked with. */
   final List<LibraryFile> files;
+
   final LibraryContext context;
   final GenerateOptions options;
   final BuildToolchain toolchain;
@@ -36,6 +43,7 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   OpenLibrary(String unit, List<LibraryFile> own, LibraryContext context) {
     this.unit = unit;
     this.context = context;
+    this.own = List.copyOf(own);
     this.files = new ArrayList<>(own);
     this.options = context.of(own.getFirst().source()).general();
     this.toolchain = own.getFirst().flags().toolchain();
@@ -74,9 +82,9 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   }
 
   /** Functions whose inputs the user restricts are left to their own searches. */
-  final boolean isUnrestricted(String function, Stream<LibraryFile> definers) {
+  final boolean isUnrestricted(String function, Stream<ModuleSource> definers) {
     return definers
-        .map(it -> context.of(it.source()).of(function))
+        .map(it -> context.of(it).of(function))
         .allMatch(
             it ->
                 it.precondition().isEmpty()
@@ -98,8 +106,8 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   }
 
   /** The path of a file from the tests folder. */
-  final String pathOf(LibraryFile file) {
-    return context.tests().relativize(context.root().resolve(file.source().file())).toString();
+  final String pathOf(ModuleSource source) {
+    return context.tests().relativize(context.root().resolve(source.file())).toString();
   }
 
   final Optional<LibraryFile> fileAt(Path fromRoot) {

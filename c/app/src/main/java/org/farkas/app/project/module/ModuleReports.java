@@ -113,7 +113,7 @@ final class ModuleReports {
             .count();
   }
 
-  private static int coveredByLibrary(Report report) {
+  static int coveredByLibrary(Report report) {
     Set<String> tests =
         report.tests().stream()
             .filter(it -> it.remark().orElse(null) instanceof Remark.OfLibrary)

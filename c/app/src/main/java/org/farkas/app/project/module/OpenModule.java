@@ -149,9 +149,12 @@ public final class OpenModule implements ModuleCode {
   /**
    * The functions that get direct tests even if library tests cover them: those of numbers, whose
    * limits and faults a solver finds best, those whose effects library tests do not show well, and
-   * the smallest one, so that each file has its suite.
+   * the smallest one, so that each file has its suite. In C++, such tests cost too much.
    */
   private Set<String> testedDirectly() {
+    if (has(Trait.SLOW_BUILDS)) {
+      return Set.of();
+    }
 
     List<String> all = functions.stream().filter(gaps::containsKey).toList();
     return Stream.concat(
@@ -343,8 +346,9 @@ public final class OpenModule implements ModuleCode {
   /** Whether a function has targets that existing tests leave, or results of an earlier run. */
   boolean hasWork(String function) {
     return existing.isEmpty()
-        || (options.library().isPresent() && options.existing().isEmpty())
-        || gaps.containsKey(function)
+        || (!has(Trait.SLOW_BUILDS)
+            && ((options.library().isPresent() && options.existing().isEmpty())
+                || gaps.containsKey(function)))
         || !ledger(scopeOf(function)).targets().isEmpty()
         || hasStoredResult(function)
         || suite().hasTestsOf(function);

@@ -62,6 +62,11 @@ final class ClassReader {
             && clang_getTemplateCursorKind(member) == CXCursor_Constructor);
   }
 
+  private static boolean isCopying(CXCursor member) {
+    return clang_CXXConstructor_isCopyConstructor(member) != 0
+        || clang_CXXConstructor_isMoveConstructor(member) != 0;
+  }
+
   private static boolean isFunction(CXCursor member) {
     return Cursors.isFunction(member.kind()) || member.kind() == CXCursor_FunctionTemplate;
   }
@@ -92,6 +97,8 @@ final class ClassReader {
                               .mapToObj(i -> clang_getOverloadedDecl(it.referenced(), i))
                           : Stream.of(it.cursor()))
               .filter(ClassReader::isFunction)
+              // No class inherits the copying constructors of its base.
+              .filter(it -> !isCopying(it) || ValueReader.spelled(CppTypes.owner(it)).equals(name))
               .toList();
         });
   }

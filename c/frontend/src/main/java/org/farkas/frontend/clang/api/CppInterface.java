@@ -77,6 +77,7 @@ public record CppInterface(
     FUNCTION,
     /** A virtual function, a member variable, a fake, or the standard library. */
     HELPER,
+    FIXTURE,
     RELEASE
   }
 
@@ -143,13 +144,24 @@ public record CppInterface(
       Set<String> hides,
       String definition) {}
 
+  /** The same, but some functions are the user's fixtures. */
+  public CppInterface withFixtures(Set<String> functions) {
+    return with(
+        calls.stream()
+            .map(
+                it ->
+                    functions.contains(it.name)
+                        ? new Call(it.name, Kind.FIXTURE, it.form, it.parameters, it.result, it.overloaded, it.hasMutableTwin)
+                        : it)
+            .toList());
+  }
+
+  private CppInterface with(List<Call> others) {
+    return new CppInterface(others, classes, constants, exceptions, names);
+  }
+
   /** The same without some calls. */
   public CppInterface without(Set<Call> refused) {
-    return new CppInterface(
-        calls.stream().filter(it -> !refused.contains(it)).toList(),
-        classes,
-        constants,
-        exceptions,
-        names);
+    return with(calls.stream().filter(it -> !refused.contains(it)).toList());
   }
 }

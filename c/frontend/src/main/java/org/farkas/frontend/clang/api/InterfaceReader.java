@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.api;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
@@ -241,8 +242,11 @@ public final class InterfaceReader {
         Stream.concat(probes.usedArguments(template.spelling()).stream(), Stream.of(""))
             .flatMap(it -> probes.type(name + "<" + it + ">").stream())
             .toList();
+    // A template without methods is a trait, for which numbers may be no valid arguments.
     List<CXType> usual =
-        Stream.of("<int>", "<int, int>").flatMap(it -> probes.type(name + it).stream()).toList();
+        Stream.of("<int>", "<int, int>")
+            .filter(_ -> template.children().stream().anyMatch(it -> it.kind() == CXCursor_CXXMethod))
+            .flatMap(it -> probes.type(name + it).stream()).toList();
     return used.isEmpty() ? usual.stream().limit(1).toList() : used;
   }
 

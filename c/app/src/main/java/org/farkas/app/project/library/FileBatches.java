@@ -1,0 +1,139 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.DebugLog;
+import org.farkas.base.ProjectFiles;
+import org.farkas.base.text.CLexer;
+import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.library.engine.LibraryObject;
+import org.farkas.source.language.Language;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Joins C++ files into a few translation units, because their common headers take most of a
+ * compiler's time. The plain build of a suite still compiles each file alone.
+ */
+@NullMarked
+record FileBatches(LibraryContext context) {
+  private static final int LEAST_FILES = 2;
+  private static final int MOST_FILES = 20;
+  private static final int MAX_ROUNDS = 2;
+  private static final Pattern DEFINE = Pattern.compile("(?m)^\\h*#\\h*define\\h+(\\w+)");
+
+  /** Such a file may configure a header, change what follows it, or be a program. */
+  private static final Pattern STANDS_ALONE =
+      Pattern.compile(
+          "(?ms)^\\h*#\\h*define.*^\\h*#\\h*include|^\\h*#\\h*(undef|pragma\\h+(pack|GCC\\h+(optimize|target)))"
+              + "|\\bmain\\s*\\(");
+
+  /** The batches of some files, in any language. */
+  List<List<ModuleSource>> of(List<ModuleSource> sources) {
+    Map<Object, List<ModuleSource>> alike = new LinkedHashMap<>();
+    for (ModuleSource each : sources) {
+      boolean joins =
+          Language.of(each.file()) == Language.CPP && !STANDS_ALONE.matcher(code(each)).find();
+      alike
+          .computeIfAbsent(
+              joins
+                  ? List.of(
+                      context.sources().targets().apply(each).name(),
+                      LibraryFile.checkedFlags(each, context))
+                  : each,
+              _ -> new ArrayList<>())
+          .add(each);
+    }
+    return context
+        .map(alike.values().stream().flatMap(it -> parts(it).stream()).toList(), this::compiling)
+        .stream()
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** With counted work, the result must not depend on the number of processors. */
+  private List<List<ModuleSource>> parts(List<ModuleSource> files) {
+    int wanted = context.options().deterministic() ? 2 : context.options().cores();
+    int count =
+        Math.max(
+            Math.clamp(files.size() / LEAST_FILES, 1, wanted), Math.ceilDiv(files.size(), MOST_FILES));
+    return IntStream.range(0, count)
+        .mapToObj(i -> files.subList(i * files.size() / count, (i + 1) * files.size() / count))
+        .toList();
+  }
+
+  /** Takes out the files that do not compile after the others. */
+  private List<List<ModuleSource>> compiling(List<ModuleSource> files) throws IOException {
+    List<List<ModuleSource>> all = new ArrayList<>();
+    List<ModuleSource> left = files;
+    for (int round = 0; round < MAX_ROUNDS && left.size() > 1; round++) {
+      String errors =
+          LibraryObject.errorsOf(
+              file(left), LibraryFile.flags(left.getFirst(), context).original());
+      Map<Boolean, List<ModuleSource>> blamed =
+          left.stream()
+              .collect(Collectors.partitioningBy(it -> isBlamed(it, errors)));
+      if (errors.isEmpty()) {
+        all.add(left);
+        return all;
+      }
+      DebugLog.log("some files of a library do not compile together: %.300s", errors);
+      blamed.getOrDefault(true, List.of()).forEach(it -> all.add(List.of(it)));
+      left = blamed.getOrDefault(false, List.of());
+    }
+    left.forEach(it -> all.add(List.of(it)));
+    return all;
+  }
+
+  private boolean isBlamed(ModuleSource source, String errors) {
+    String path = context.root().resolve(source.file()) + ":";
+    return errors
+        .lines()
+        .anyMatch(
+            it ->
+                (it.startsWith(path) && it.contains(" error: "))
+                    || it.startsWith("In file included from " + path));
+  }
+
+  private String code(ModuleSource source) {
+    return CLexer.masked(
+        ProjectFiles.text(context.root().resolve(source.file()), StandardCharsets.ISO_8859_1));
+  }
+
+  /** The file that a compiler reads for a batch. No macro of one file reaches the next. */
+  Path file(List<ModuleSource> batch) throws IOException {
+    if (batch.size() == 1) {
+      return context.root().resolve(batch.getFirst().file());
+    }
+    StringBuilder text = new StringBuilder();
+    for (ModuleSource each : batch) {
+      List<String> macros = DEFINE.matcher(code(each)).results().map(it -> it.group(1)).toList();
+      macros.forEach(it -> text.append("#pragma push_macro(\"%s\")\n".formatted(it)));
+      text.append("#include \"%s\"\n".formatted(context.root().resolve(each.file())));
+      macros.forEach(it -> text.append("#pragma pop_macro(\"%s\")\n".formatted(it)));
+    }
+    return Files.writeString(context.newFolder().resolve("batch.cpp"), text);
+  }
+
+  /** Whether a call could reach a private function of another file, which has the same name. */
+  static boolean mixesFunctions(MeasuredSource batch) {
+    Map<String, MeasuredSource.Definition> first = new HashMap<>();
+    return batch.model().functions().stream()
+        .anyMatch(
+            it -> {
+              MeasuredSource.Definition other = first.computeIfAbsent(it.qualifiedName(), _ -> it);
+              return (it.internal() || other.internal())
+                  && !other.where().file().equals(it.where().file());
+            });
+  }
+}

@@ -1,0 +1,34 @@
+package org.farkas.app.project.library;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.farkas.model.DecisionModel;
+import org.jspecify.annotations.NullMarked;
+
+/** The decisions of the files that library suites have measured, and of their public headers. */
+@NullMarked
+public final class MeasuredFiles {
+  private final List<DecisionModel> all = new ArrayList<>();
+  private final Map<Path, DecisionModel> byFile = new HashMap<>();
+
+  void add(OpenLibrary library) {
+    library.marks().forEach(it -> all.add(it.model()));
+    for (LibraryFile each : library.own) {
+      each.measured()
+          .ifPresent(text -> each.sources().forEach(it -> byFile.put(it.file(), text.model())));
+    }
+  }
+
+  public List<DecisionModel> all() {
+    return all;
+  }
+
+  /** One that has the functions of a source file, which is named from the root. */
+  public Optional<DecisionModel> of(Path file) {
+    return Optional.ofNullable(byFile.get(file));
+  }
+}
