@@ -215,6 +215,7 @@ final class EngineOutput {
               : api.declare(type.type(), "")
                   .replaceFirst("^[^<]*\\(.*|^std::function<.*", "callback")
                   .replaceFirst("<.*", "")
+                  .replaceFirst("^std::\\w*stream$", "stream")
                   .replaceFirst(".*::", "")
                   .replaceAll("([A-Z])([A-Z][a-z])", "$1_$2")
                   .replaceAll("([a-z])([A-Z])", "$1_$2")

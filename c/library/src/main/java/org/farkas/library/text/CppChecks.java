@@ -99,8 +99,7 @@ final class CppChecks {
         : macro(
             "EXPECT_NEAR",
             actual,
-            text,
-            String.format(Locale.ROOT, "%.0e", share * (expected == 0 ? 1 : Math.abs(expected))));
+            text + ", " + String.format(Locale.ROOT, "%.0e", share * (expected == 0 ? 1 : Math.abs(expected))));
   }
 
   /** What stands outside all parentheses and literals. */

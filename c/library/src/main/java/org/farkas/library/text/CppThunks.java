@@ -41,9 +41,9 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
   /** What follows the public headers. */
   public String text() {
     StringBuilder out = new StringBuilder("\n#line 1 \"farkas_support\"\n");
-    List.of("thunks", "type", "text", "calls").forEach(it -> out.append(CppSupport.part(it)));
-    // The suite that the meter runs has fakes of the same names.
-    out.append("namespace {\n");
+    List.of("thunks", "type", "text").forEach(it -> out.append(CppSupport.part(it)));
+    // The suite that the meter runs has the same names, and its own log.
+    out.append("namespace {\n").append(CppSupport.part("calls"));
     List<CppInterface.Type> fakes = fakes();
     for (int i = 0; i < fakes.size(); i++) {
       out.append("#line %d \"farkas_fake\"\n".formatted(LINES_PER_FAKE * i + 1));

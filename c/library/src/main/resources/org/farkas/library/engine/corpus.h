@@ -89,7 +89,11 @@ static void learn_from_success(const struct entry *entry) {
     }
     if (!effects[i].failed && !has_null) operation->successes[operation->successes[0] ? below(8) : 0] = step;
   }
-  for (struct object *each = objects; each < objects + object_count; each++) types[each->type].was_made |= each->state != EMPTY && *each->variable;
+  for (struct object *each = objects; each < objects + object_count; each++) {
+    if (each->state == EMPTY || !*each->variable) continue;
+    types[each->type].was_made = 1;
+    for (int i = 0; i < types[each->type].base_count; i++) types[types[each->type].bases[i]].was_made = 1;
+  }
   /* What one function writes, another may read. */
   for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
     if (each->kind >= IS_TEXT && each->kind <= HAS_CHECKSUM && each->field == WHOLE && each->size > 3 && each->size <= MAX_TEXT) {

@@ -59,6 +59,18 @@ static int is_worth_a_try(int number) {
   return worth;
 }
 
+static int is_near(int number) { return (nearness[number] & (1 << EQUAL | 1 << ONE_MORE | 1 << ONE_LESS)) != 0; }
+
+/* The best witness of a mutant comes near to its limit, and is cheap. */
+static int is_better_witness(int number, int cost) {
+  const struct mutant *mutant = &mutants[number];
+  return !mutant->witness || (is_near(number) != mutant->is_near ? is_near(number) : cost < mutant->witness->cost - mutant->witness->cost / 4);
+}
+
+static void take_witness(int number, struct entry *entry) {
+  mutants[number].witness = entry, mutants[number].is_near = is_near(number);
+}
+
 /* Runs the mutants that a test reaches. Its last run has its checks. */
 static void challenge(const struct scenario *scenario, struct entry *entry) {
   int checks_leaks = live_blocks == 0;
@@ -66,7 +78,7 @@ static void challenge(const struct scenario *scenario, struct entry *entry) {
   for (int i = 0; i < reached_count; i++) {
     struct mutant *each = &mutants[reached_mutants[i]];
     if (each->is_killed || !is_worth_a_try(reached_mutants[i])) continue;
-    if (!each->witness || entry->cost < each->witness->cost) each->witness = entry;
+    if (is_better_witness(reached_mutants[i], entry->cost)) take_witness(reached_mutants[i], entry);
     each->is_killed |= kills(scenario, reached_mutants[i], checks_leaks);
   }
 }
@@ -107,7 +119,7 @@ static void add_killer(struct scenario *scenario) {
   shared->last_gain = now_millis();
 }
 
-/* Tries a scenario without releases. One that comes nearer to a mutant's limit becomes its witness. */
+/* Tries a scenario that lacks its releases. */
 static void try_killer(struct scenario *scenario) {
   if (!scenario->count || !execute(scenario, QUICK) || run.oddities) return;
   int cost = cost_of(scenario);
@@ -116,11 +128,13 @@ static void try_killer(struct scenario *scenario) {
   victim_count = 0;
   for (int i = 0; i < reached_count && victim_count < MAX_VICTIMS; i++) {
     struct mutant *each = &mutants[reached_mutants[i]];
-    int is_new = !each->witness || (nearness[reached_mutants[i]] & 1 << EQUAL && !each->tries[EQUAL]);
     /* An injected failure is worth only what no plain test reaches. */
     if (each->is_killed || (cost >= FAILURE_COST && each->witness && each->witness->cost < FAILURE_COST)) continue;
     if (!is_worth_a_try(reached_mutants[i])) continue;
-    if (is_new && shared->used < ARENA_BYTES / 8 * 7) each->witness = entry = entry ?: pack(scenario), entry->cost = cost;
+    if (is_better_witness(reached_mutants[i], cost) && shared->used < ARENA_BYTES / 8 * 7) {
+      entry = entry ?: pack(scenario), entry->cost = cost;
+      take_witness(reached_mutants[i], entry);
+    }
     if (kills(scenario, reached_mutants[i], 0)) victims[victim_count++] = reached_mutants[i];
   }
   if (victim_count) add_killer(scenario);

@@ -210,6 +210,8 @@ public final class InterfaceReader {
       default -> {
         if (CppNames.isClass(node.kind())
             && clang_isCursorDefinition(cursor) != 0
+            // A specialisation is for the library's templates, unless a function names it.
+            && node.template().isEmpty()
             // Only the compiler makes the promise of a coroutine.
             && !node.spelling().equals("promise_type")) {
           meet(CppTypes.of(cursor));
