@@ -245,8 +245,9 @@ public final class ProjectJob {
   }
 
   private void noteShortBudget(long compileMillis) {
-    if (!project.hasResults() && compileMillis
-        > Math.max(options.askedMillis(), options.totalMillis().orElse(Long.MAX_VALUE))) {
+    if (!project.hasResults()
+        && compileMillis
+            > Math.max(options.askedMillis(), options.totalMillis().orElse(Long.MAX_VALUE))) {
       user.note(
           ("warning: compiling alone takes about %s, which is more than --total-budget. The run may"
                + " take longer, or leave files to the next run; give it more time, or choose files"

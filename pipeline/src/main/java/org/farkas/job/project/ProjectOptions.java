@@ -89,7 +89,9 @@ public record ProjectOptions(
     return totalMillis.isEmpty() || deterministic
         ? this
         : withTotalMillis(
-            Math.max(hasResults ? 1 : totalMillis.getAsLong() / 3, totalMillis.getAsLong() - usedMillis));
+            Math.max(
+                hasResults ? 1 : totalMillis.getAsLong() / 3,
+                totalMillis.getAsLong() - usedMillis));
   }
 
   /** The same with another total budget. */

@@ -1,7 +1,5 @@
 package org.farkas.app.project;
 
-import org.farkas.app.project.module.MeasuredModule;
-import org.farkas.report.ModuleReport;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +25,7 @@ import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.ModuleStore.Claim;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.kept.JudgedSuite;
+import org.farkas.app.project.module.MeasuredModule;
 import org.farkas.app.project.module.ModuleCosts;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
@@ -48,6 +47,7 @@ import org.farkas.job.project.Project;
 import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.DecisionModel;
+import org.farkas.report.ModuleReport;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.cpp.Edition;
 import org.farkas.source.language.Language;
@@ -113,8 +113,7 @@ final class CModule implements Project.Source {
 
   @Override
   public boolean mayWait() {
-    return project.options.writesSuites()
-        && isNew();
+    return project.options.writesSuites() && isNew();
   }
 
   private boolean isNew() {

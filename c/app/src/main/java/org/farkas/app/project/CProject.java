@@ -1,6 +1,5 @@
 package org.farkas.app.project;
 
-import org.farkas.app.project.library.MeasuredFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.ProjectCode;
 import org.farkas.app.project.library.Libraries;
 import org.farkas.app.project.library.LibraryOptions;
+import org.farkas.app.project.library.MeasuredFiles;
 import org.farkas.app.project.module.ExclusiveHeaders;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.UnfinishedRun;
@@ -302,7 +302,11 @@ public final class CProject implements Project, AutoCloseable {
     libraries = ProjectLibraries.run(this, libraryOptions, given, whole);
     measured =
         libraries
-            .filter(it -> !it.models().all().isEmpty() && MeasuredModules.suffices(modules.getFirst().options().general().criterion()))
+            .filter(
+                it ->
+                    !it.models().all().isEmpty()
+                        && MeasuredModules.suffices(
+                            modules.getFirst().options().general().criterion()))
             .map(it -> new MeasuredModules(this, it.models()));
     ProjectOptions left =
         given.cluster().isPresent()
@@ -474,7 +478,9 @@ public final class CProject implements Project, AutoCloseable {
           .unclaimed()
           .forEach(
               (key, function) -> {
-                if (headerOwners.isSelected(Path.of(function.file())) && measured.filter(it -> it.hasReported(key)).isEmpty() && accounted.add(key)) {
+                if (headerOwners.isSelected(Path.of(function.file()))
+                    && measured.filter(it -> it.hasReported(key)).isEmpty()
+                    && accounted.add(key)) {
                   untested.add(function);
                 }
               });

@@ -1,6 +1,5 @@
 package org.farkas.app.project;
 
-import org.farkas.criteria.Criterion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import org.farkas.app.project.module.MeasuredModule;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.criteria.Criterion;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.OpenReason;
@@ -53,7 +53,11 @@ final class MeasuredModules {
   /** Other criteria need more than the decisions of a file. */
   static boolean suffices(Criterion criterion) {
     return criterion.parts().stream()
-        .allMatch(it -> it.name().matches("entry|function|values|statement|branch|(multiple-)?condition.*|mcdc.*"));
+        .allMatch(
+            it ->
+                it.name()
+                    .matches(
+                        "entry|function|values|statement|branch|(multiple-)?condition.*|mcdc.*"));
   }
 
   private Path fileOf(SourceFunction function) {
@@ -126,8 +130,7 @@ final class MeasuredModules {
     Map<Path, MeasuredModule> best = new TreeMap<>();
     ModuleOptions options = project.chosen().getFirst().options();
     for (DecisionModel model : models.all()) {
-      Set<String> executed =
-          options.library().orElseThrow().coverage().of(model).functions(model);
+      Set<String> executed = options.library().orElseThrow().coverage().of(model).functions(model);
       Map<Path, List<SourceFunction>> byHeader =
           model.functions().stream()
               .filter(it -> !claimed.contains(placeOf(it)))
@@ -167,7 +170,10 @@ final class MeasuredModules {
           .filter(it -> it.settings().equals(MeasuredModule.SETTINGS))
           .filter(it -> project.isOwnHeader(Path.of(it.report().file())))
           .isPresent()) {
-        project.layout.out().deleteFolder(ProjectLayout.module(String.valueOf(folder.getFileName())));
+        project
+            .layout
+            .out()
+            .deleteFolder(ProjectLayout.module(String.valueOf(folder.getFileName())));
       }
     }
   }

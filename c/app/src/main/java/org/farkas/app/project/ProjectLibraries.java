@@ -23,7 +23,6 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.replay.trial.SuiteBuild;
-import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Gives the files of a project to the library search. */
@@ -49,7 +48,8 @@ final class ProjectLibraries {
       return Optional.empty();
     }
     try (LibraryContext context = context(project, options, whole)) {
-      return Optional.of(Libraries.run(context, wishes, wanted && options.writesSuites())).filter(it -> !it.reports().isEmpty());
+      return Optional.of(Libraries.run(context, wishes, wanted && options.writesSuites()))
+          .filter(it -> !it.reports().isEmpty());
     }
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.app.run;
 
-import org.farkas.source.language.Language;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import org.farkas.app.committed.text.SuiteText;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** The committed files of a library suite. */

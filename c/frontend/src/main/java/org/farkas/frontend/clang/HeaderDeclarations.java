@@ -1,8 +1,5 @@
 package org.farkas.frontend.clang;
 
-import java.util.function.Function;
-import org.farkas.source.language.Language;
-import org.farkas.frontend.clang.ast.QueryCache;
 import static org.bytedeco.llvm.global.clang.CXCursor_EnumDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
@@ -23,17 +20,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bytedeco.javacpp.PointerScope;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.declarations.DeclarationDescriber;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -76,7 +76,8 @@ public record HeaderDeclarations(
     List<String> arguments = new ArrayList<>(flags);
     arguments.addAll(
         List.of("-resource-dir", ClangTools.unpacked().resourceDirectory().toString()));
-    arguments.addAll(List.of("-Wno-everything", "-ferror-limit=0", "-x", language == Language.C ? "c" : "c++"));
+    arguments.addAll(
+        List.of("-Wno-everything", "-ferror-limit=0", "-x", language == Language.C ? "c" : "c++"));
     ClangTools.loadLibraries();
     synchronized (SourceReader.class) {
       return LargeStack.call(

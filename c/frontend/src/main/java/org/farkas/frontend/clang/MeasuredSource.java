@@ -1,8 +1,8 @@
 package org.farkas.frontend.clang;
 
-import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
-import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXLinkage_External;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -194,7 +194,8 @@ public record MeasuredSource(
     DecisionFinder finder = new DecisionFinder(places, text, marks, false);
     finder.function(name, node);
     finder.finish();
-    List<Definition> functions = List.of(new Definition(name, name, places.whereNamed(node), false));
+    List<Definition> functions =
+        List.of(new Definition(name, name, places.whereNamed(node), false));
     Model model =
         new Model(file, functions, finder.decisions(), finder.conditions(), finder.switches());
     return new MeasuredSource(
@@ -222,7 +223,12 @@ public record MeasuredSource(
         String qualified =
             cpp ? CppNames.qualified(node.cursor()) : DeclarationDescriber.irName(node);
         String name = cpp ? qualified + " " + functions.size() : qualified;
-        functions.add(new Definition(name, qualified, where, clang_getCursorLinkage(node.cursor()) != CXLinkage_External));
+        functions.add(
+            new Definition(
+                name,
+                qualified,
+                where,
+                clang_getCursorLinkage(node.cursor()) != CXLinkage_External));
         // Several objects have an inline function of a header, and the linker takes any of them.
         boolean mutates = !cpp || where.file().matches(".*\\.(cc|cpp|cxx|c\\+\\+|C)");
         finder.observe(mutates ? mutants::look : _ -> {});

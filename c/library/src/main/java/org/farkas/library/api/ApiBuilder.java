@@ -1,18 +1,18 @@
 package org.farkas.library.api;
 
-import org.farkas.frontend.clang.api.CppInterface;
-import java.util.Map;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.emit.syntax.Declarators;
+import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.library.api.ApiOperation.Purpose;
 import org.farkas.library.api.ApiParameter.Domain;
 import org.farkas.library.api.ApiParameter.Role;
@@ -79,7 +79,12 @@ final class ApiBuilder {
       addStep("farkas_set_reading", Purpose.FEED, parameter("value", CType.Int.INT));
     }
     return new LibraryApi(
-        operations, types.all, List.copyOf(fakes.values()), callbacks, request.headers(), Optional.empty());
+        operations,
+        types.all,
+        List.copyOf(fakes.values()),
+        callbacks,
+        request.headers(),
+        Optional.empty());
   }
 
   LibraryApi build(CppInterface cpp) {
@@ -89,10 +94,10 @@ final class ApiBuilder {
           new ApiOperation(
               call.name(),
               switch (call.kind()) {
-case FUNCTION, HELPER -> Purpose.CALL;
-case FIXTURE -> Purpose.FIXTURE;
-case RELEASE -> Purpose.FREE;
-},
+                case FUNCTION, HELPER -> Purpose.CALL;
+                case FIXTURE -> Purpose.FIXTURE;
+                case RELEASE -> Purpose.FREE;
+              },
               withChoices(
                   LengthPairs.of(
                       call.parameters().stream()

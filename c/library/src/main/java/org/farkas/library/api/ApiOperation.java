@@ -1,9 +1,9 @@
 package org.farkas.library.api;
 
-import org.farkas.frontend.clang.api.CppInterface;
-import java.util.Optional;
-import org.farkas.testcase.scenario.Scenario;
 import java.util.List;
+import java.util.Optional;
+import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,7 +14,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ApiOperation(
-    String name, Purpose purpose, List<ApiParameter> parameters, ApiParameter result, Optional<CppInterface.Call> cpp) {
+    String name,
+    Purpose purpose,
+    List<ApiParameter> parameters,
+    ApiParameter result,
+    Optional<CppInterface.Call> cpp) {
   /** As in {@code model.h}, where it also stands for the result. */
   public static final int MAX_PARAMETERS = 28;
 

@@ -1,9 +1,9 @@
 package org.farkas.library.api;
 
-import org.farkas.frontend.clang.api.CppInterface;
-import org.farkas.frontend.clang.api.CppInterface.Passing;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.frontend.clang.api.CppInterface.Passing;
 import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
 
@@ -102,7 +102,8 @@ public record ApiParameter(
   }
 
   ApiParameter of(CppInterface.Value value) {
-    return new ApiParameter(name, declared, role, type, partner, domain, choices, Optional.of(value));
+    return new ApiParameter(
+        name, declared, role, type, partner, domain, choices, Optional.of(value));
   }
 
   /** As in {@code int a[4]}; 0 if the declaration does not say. */

@@ -30,12 +30,19 @@ public final class CppCallOrders {
     List<Scenario.Operation> steps = new ArrayList<>();
     for (Scenario.Operation each : order) {
       byName.getOrDefault(each.name(), List.of()).stream()
-          .max(Comparator.comparingInt(it -> 100 * arguments(each, it).size() - it.parameters().size()))
+          .max(
+              Comparator.comparingInt(
+                  it -> 100 * arguments(each, it).size() - it.parameters().size()))
           .ifPresent(
               it ->
                   steps.add(
                       new Scenario.Operation(
-                          each.form(), it.name(), arguments(each, it), Optional.empty(), 1, it.overload())));
+                          each.form(),
+                          it.name(),
+                          arguments(each, it),
+                          Optional.empty(),
+                          1,
+                          it.overload())));
     }
     return steps;
   }

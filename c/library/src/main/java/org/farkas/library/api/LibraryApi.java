@@ -1,21 +1,21 @@
 package org.farkas.library.api;
 
-import org.farkas.frontend.clang.api.CppInterface;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.stream.IntStream;
-import org.farkas.testcase.scenario.Scenario;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.frontend.clang.HeaderDeclarations;
+import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,7 +30,7 @@ public record LibraryApi(
     List<FakeFunction> fakes,
     List<String> callbacks,
     HeaderDeclarations headers,
- Optional<CppInterface> cpp) {
+    Optional<CppInterface> cpp) {
 
   /**
    * What an interface is made from.
@@ -55,7 +55,12 @@ public record LibraryApi(
   public static LibraryApi of(CppInterface cpp, UsageExamples examples) {
     HeaderDeclarations names =
         new HeaderDeclarations(
-            List.of(), cpp.constants(), new LinkedHashMap<>(), Map.of(), cpp.names(), Optional.empty());
+            List.of(),
+            cpp.constants(),
+            new LinkedHashMap<>(),
+            Map.of(),
+            cpp.names(),
+            Optional.empty());
     return new ApiBuilder(
             new Request(List.of(), List.of(), List.of(), List.of(), names, examples, false),
             cpp.classes())
@@ -72,7 +77,8 @@ public record LibraryApi(
   public List<Integer> basesOf(PoolType type) {
     List<String> names = type.cpp().map(CppInterface.Type::bases).orElse(List.of());
     return IntStream.range(0, names.isEmpty() ? 0 : types.size())
-        .filter(i -> types.get(i).type() instanceof CType.Record it && names.contains(it.spelling()))
+        .filter(
+            i -> types.get(i).type() instanceof CType.Record it && names.contains(it.spelling()))
         .boxed()
         .toList();
   }

@@ -1,8 +1,8 @@
 package org.farkas.library.api;
 
-import org.farkas.frontend.clang.api.CppInterface;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,13 +14,16 @@ import org.jspecify.annotations.NullMarked;
  * @param cpp present for a class
  */
 @NullMarked
-public record PoolType(CType type, boolean isState, List<CType.Field> fields, Optional<CppInterface.Type> cpp) {
+public record PoolType(
+    CType type, boolean isState, List<CType.Field> fields, Optional<CppInterface.Type> cpp) {
   PoolType(CType type, boolean isState, List<CType.Field> fields) {
- this(type, isState, fields, Optional.empty());
-}
+    this(type, isState, fields, Optional.empty());
+  }
 
-/** Whether tests check its contents as a text. */
-public boolean isShown() { return cpp.filter(it -> !it.text().isEmpty()).isPresent(); }
+  /** Whether tests check its contents as a text. */
+  public boolean isShown() {
+    return cpp.filter(it -> !it.text().isEmpty()).isPresent();
+  }
 
   public boolean isData() {
     return !(type instanceof CType.Record);

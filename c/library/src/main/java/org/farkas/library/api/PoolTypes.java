@@ -1,14 +1,14 @@
 package org.farkas.library.api;
 
-import org.farkas.frontend.clang.api.CppInterface;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.exec.library.LengthNames;
+import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
@@ -32,8 +32,11 @@ final class PoolTypes {
   private final Set<String> usedMembers;
   private final Map<String, CppInterface.Type> classes;
 
-  PoolTypes(List<FunctionInfo> functions, Set<String> usedMembers, Map<String, CppInterface.Type> classes) {
- this.classes = classes;
+  PoolTypes(
+      List<FunctionInfo> functions,
+      Set<String> usedMembers,
+      Map<String, CppInterface.Type> classes) {
+    this.classes = classes;
     this.usedMembers = usedMembers;
     this.functions = functions;
     // model.h knows the first three.

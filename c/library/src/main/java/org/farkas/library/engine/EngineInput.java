@@ -1,6 +1,5 @@
 package org.farkas.library.engine;
 
-import org.farkas.frontend.clang.api.CppInterface;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
@@ -45,7 +45,10 @@ final class EngineInput {
   private EngineInput(LibraryApi api) {
     this.api = api;
     IntStream.range(0, api.operations().size())
-        .forEach(i -> indexes.putIfAbsent(api.operations().get(i).name() + api.operations().get(i).overload(), i));
+        .forEach(
+            i ->
+                indexes.putIfAbsent(
+                    api.operations().get(i).name() + api.operations().get(i).overload(), i));
   }
 
   static byte[] of(LibraryApi api, LibrarySearch.Request request) {
@@ -67,16 +70,18 @@ final class EngineInput {
         it -> {
           input.numbers(
               it.purpose().ordinal(),
-              flag(
-                  it.isTested() && request.needsTest().test(it.name())),
+              flag(it.isTested() && request.needsTest().test(it.name())),
               it.parameters().size());
           it.parameters()
               .forEach(
                   each ->
                       input.parameter(
                           each,
-                          each.declared() instanceof CType.Pointer ? !each.mayBeNull() : each.role() == Role.OBJECT));
-          input.parameter(it.result(), it.result().role() == Role.OBJECT && it.result().isByValue());
+                          each.declared() instanceof CType.Pointer
+                              ? !each.mayBeNull()
+                              : each.role() == Role.OBJECT));
+          input.parameter(
+              it.result(), it.result().role() == Role.OBJECT && it.result().isByValue());
         });
     input.list(request.words(), input::text);
     input.list(request.samples(), input::text);
@@ -116,9 +121,9 @@ final class EngineInput {
         flag(type.isText()),
         flag(type.type() instanceof CType.Floating),
         flag(type.isState()),
- flag(type.cpp().isPresent()),
- flag(type.isShown()),
- flag(type.cpp().filter(CppInterface.Type::polymorphic).isPresent()));
+        flag(type.cpp().isPresent()),
+        flag(type.isShown()),
+        flag(type.cpp().filter(CppInterface.Type::polymorphic).isPresent()));
     list(
         type.fields(),
         field -> {
@@ -147,8 +152,8 @@ final class EngineInput {
         flag(it.integer().filter(CType.Int::signed).isPresent()),
         flag(it.isConstant()),
         flag(byValue),
- flag(it.isReference()),
- flag(it.passes(CppInterface.Passing.MOVE)),
+        flag(it.isReference()),
+        flag(it.passes(CppInterface.Passing.MOVE)),
         it.role() == Role.OBJECT || it.role() == Role.VARIABLE
             ? flag(it.role() == Role.OBJECT && it.pointee() instanceof CType.Pointer)
             : it.elements(),
@@ -157,7 +162,9 @@ final class EngineInput {
   }
 
   private List<Scenario.Operation> known(Scenario seed) {
-    return seed.operations().stream().filter(it -> indexes.containsKey(it.name() + it.overload())).toList();
+    return seed.operations().stream()
+        .filter(it -> indexes.containsKey(it.name() + it.overload()))
+        .toList();
   }
 
   private void seeds(List<Scenario> all) {
@@ -220,12 +227,13 @@ final class EngineInput {
       case ScenarioValue.Scalar it
           when role == Role.REAL && it.text().matches("-?\\d+(\\.\\d+(E-?\\d+)?)?") ->
           plain(Mode.VALUE, Double.doubleToLongBits(Double.parseDouble(it.text())), "");
-      case ScenarioValue.Null _
-          when parameter.mayBeNull() && role != Role.END ->
+      case ScenarioValue.Null _ when parameter.mayBeNull() && role != Role.END ->
           plain(Mode.NULL, 0, "");
       case ScenarioValue.Members _
           when role == Role.VARIABLE
-              || (role == Role.OBJECT && api.cpp().isEmpty() && api.sizeOf(api.types().get(parameter.type())) > 0) ->
+              || (role == Role.OBJECT
+                  && api.cpp().isEmpty()
+                  && api.sizeOf(api.types().get(parameter.type())) > 0) ->
           plain(Mode.VALUE, 0, "");
       case ScenarioValue.Callback it
           when parameter.choices().stream().anyMatch(each -> each.name().equals(it.function())) ->

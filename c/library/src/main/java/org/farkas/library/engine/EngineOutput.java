@@ -1,6 +1,5 @@
 package org.farkas.library.engine;
 
-import org.farkas.frontend.clang.api.CppInterface;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
@@ -122,7 +122,10 @@ final class EngineOutput {
     // An object of a class must live until the end of the test.
     boolean isKept =
         !thrown.contains(id)
-            && (constructs || (made.cpp().isPresent() && made.isByValue() && !api.types().get(made.type()).isShown()));
+            && (constructs
+                || (made.cpp().isPresent()
+                    && made.isByValue()
+                    && !api.types().get(made.type()).isShown()));
     return new Scenario.Operation(
         constructs ? Scenario.Form.CONSTRUCT : Scenario.Form.CALL,
         operation.name(),
@@ -131,7 +134,7 @@ final class EngineOutput {
             ? Optional.of(name(result, operation.result()))
             : Optional.empty(),
         step.path(2).asInt(),
- operation.overload());
+        operation.overload());
   }
 
   private ScenarioValue argument(
@@ -171,7 +174,8 @@ final class EngineOutput {
               boolean narrow = width == 1;
               ScenarioValue data =
                   narrow ? new ScenarioValue.Text(LibraryTest.contents(bytes), value) : bytes;
-              yield parameter.isLiteral() || (narrow && parameter.isConstant() && value == 0 && !hasEnd)
+              yield parameter.isLiteral()
+                      || (narrow && parameter.isConstant() && value == 0 && !hasEnd)
                   ? data
                   : object(place, parameter, data);
             }
@@ -254,10 +258,12 @@ final class EngineOutput {
     String expected =
         switch (kind(check)) {
           case NUMBER ->
-              api.cpp().isPresent() && member.map(CType.Field::type).orElse(parameter.pointee()).isBool()
-              ? String.valueOf(value != 0) : member
-                  .map(it -> ValueText.integer(value, it.type(), List.of(), false))
-                  .orElseGet(() -> number(value, parameter));
+              api.cpp().isPresent()
+                      && member.map(CType.Field::type).orElse(parameter.pointee()).isBool()
+                  ? String.valueOf(value != 0)
+                  : member
+                      .map(it -> ValueText.integer(value, it.type(), List.of(), false))
+                      .orElseGet(() -> number(value, parameter));
           case REAL -> Double.toString(Double.longBitsToDouble(value));
           case SAME -> names.getOrDefault((int) value, "");
           case ITEM -> Long.toString(value);

@@ -1,17 +1,16 @@
 package org.farkas.library.engine;
 
-import org.farkas.source.language.Language;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.Activity;
@@ -28,6 +27,7 @@ import org.farkas.ir.MutantSwitch;
 import org.farkas.model.DecisionModel;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.run.SymbolTable;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -37,7 +37,8 @@ import org.jspecify.annotations.NullMarked;
  * @param millis how long its last compilation took
  */
 @NullMarked
-public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Linkage symbols, long millis) {
+public record LibraryObject(
+    Path object, Optional<Marked> marked, SymbolTable.Linkage symbols, long millis) {
   /** A trap would not tell a null pointer from a misaligned one. */
   private static final List<String> CHECKS =
       List.of(
@@ -237,12 +238,23 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
       Path file, List<String> flags, List<String> last, Path object) throws IOException {
     long start = System.nanoTime();
     run(file, flags, last, object);
-    return new LibraryObject(object, Optional.empty(), SymbolTable.linkageOf(object), (System.nanoTime() - start) / 1_000_000);
+    return new LibraryObject(
+        object,
+        Optional.empty(),
+        SymbolTable.linkageOf(object),
+        (System.nanoTime() - start) / 1_000_000);
   }
 
   private static void run(Path file, List<String> flags, List<String> last, Path object) {
     LibraryProgram.require(
-        clang(file, flags, last, object, Language.of(file) == Language.CPP ? NativeBuild.CPP_TIMEOUT_MILLIS : NativeBuild.TIMEOUT_MILLIS),
+        clang(
+            file,
+            flags,
+            last,
+            object,
+            Language.of(file) == Language.CPP
+                ? NativeBuild.CPP_TIMEOUT_MILLIS
+                : NativeBuild.TIMEOUT_MILLIS),
         "it does not compile with sanitizers");
   }
 

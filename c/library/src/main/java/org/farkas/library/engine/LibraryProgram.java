@@ -1,7 +1,5 @@
 package org.farkas.library.engine;
 
-import org.farkas.source.language.Language;
-import java.util.TreeSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -27,6 +26,7 @@ import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** The objects of a library as one, whose calls of the system lead to checks and stubs. */
@@ -104,8 +104,12 @@ public final class LibraryProgram {
    * @param replacements by function of the system, that of the suite
    */
   public LibraryProgram(
-      List<LibraryObject> objects, Map<String, String> replacements, Language language, Path scratch) throws IOException {
- this.cpp = language == Language.CPP;
+      List<LibraryObject> objects,
+      Map<String, String> replacements,
+      Language language,
+      Path scratch)
+      throws IOException {
+    this.cpp = language == Language.CPP;
     this.scratch = scratch;
     this.replacements = new TreeMap<>(replacements);
     this.joined = scratch.resolve("library.o");
@@ -150,7 +154,8 @@ public final class LibraryProgram {
     List<Path> others = own.subList(objects.size(), own.size());
     Path copy = scratch.resolve("mutated.o");
     join(Stream.concat(objects.stream(), others.stream()).toList(), copy);
-    change(copy, "--redefine-syms=", defined.stream().map(it -> it + " " + SupportText.MUTATED + it));
+    change(
+        copy, "--redefine-syms=", defined.stream().map(it -> it + " " + SupportText.MUTATED + it));
     mutated = List.of(copy.toString());
   }
 
@@ -183,7 +188,10 @@ public final class LibraryProgram {
 
   private List<String> inputs(String mainFile, UnaryOperator<String> target) {
     List<String> all =
-        new ArrayList<>(List.of(runtime(mainFile + (cpp ? "_cpp.c" : ".c"), scratch).toString(), joined.toString()));
+        new ArrayList<>(
+            List.of(
+                runtime(mainFile + (cpp ? "_cpp.c" : ".c"), scratch).toString(),
+                joined.toString()));
     if (cpp) {
       all.add("-Wl,--allow-multiple-definition"); // a suite includes fixtures, as the thunks do
     }
@@ -198,8 +206,7 @@ public final class LibraryProgram {
    */
   public List<String> meter(Predicate<String> hasStub) {
     return inputs(
-        "meter",
-        it -> hasStub.test(it) || !it.startsWith("farkas_system_") ? it : "__wrap_abort");
+        "meter", it -> hasStub.test(it) || !it.startsWith("farkas_system_") ? it : "__wrap_abort");
   }
 
   /** Links the search. Empty if an inline function of the headers would leave the library. */
@@ -236,8 +243,10 @@ public final class LibraryProgram {
               .map("__asm__(\".data; .quad %s; .text\");\n"::formatted)
               .collect(Collectors.joining("", "", "int main(void) { return 0; }\n"));
       List<String> inputs = new ArrayList<>(flags);
-      inputs.addAll(List.of(LibraryObject.plain(text, List.of(), scratch).toString(), "-Wl,--no-demangle"));
-      missing.retainAll(NativeBuild.undefined(linked(inputs, scratch.resolve("probe"), toolchain).output()));
+      inputs.addAll(
+          List.of(LibraryObject.plain(text, List.of(), scratch).toString(), "-Wl,--no-demangle"));
+      missing.retainAll(
+          NativeBuild.undefined(linked(inputs, scratch.resolve("probe"), toolchain).output()));
     }
     return missing;
   }
@@ -247,10 +256,7 @@ public final class LibraryProgram {
     List<String> inputs = new ArrayList<>(others);
     // Of two copies of an inline function, only the library's has marks and lines.
     inputs.add(cpp ? inputs.size() : 0, first.toString());
-    return link(
-        inputs,
-        first.resolveSibling("program"),
-        toolchain);
+    return link(inputs, first.resolveSibling("program"), toolchain);
   }
 
   private Path link(List<String> inputs, Path program, BuildToolchain toolchain) {

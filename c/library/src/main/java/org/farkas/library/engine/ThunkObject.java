@@ -50,16 +50,26 @@ public record ThunkObject(LibraryObject object, LibraryApi api) {
       long start = System.nanoTime();
       ToolRun run =
           LibraryObject.clang(
-              file, headers.flags, LibraryObject.ofCpp(scratch), object, NativeBuild.CPP_TIMEOUT_MILLIS);
+              file,
+              headers.flags,
+              LibraryObject.ofCpp(scratch),
+              object,
+              NativeBuild.CPP_TIMEOUT_MILLIS);
       Set<CppInterface.Call> blamed = run.succeeded() ? Set.of() : thunks.blamed(run.output());
       if (blamed.isEmpty() || round == MAX_ROUNDS) {
         LibraryProgram.require(run, "the calls of its headers do not compile");
         return new ThunkObject(
-            new LibraryObject(object, headers.marked, SymbolTable.linkageOf(object), (System.nanoTime() - start) / 1_000_000), api);
+            new LibraryObject(
+                object,
+                headers.marked,
+                SymbolTable.linkageOf(object),
+                (System.nanoTime() - start) / 1_000_000),
+            api);
       }
       DebugLog.log(
           "%d calls do not compile: %s",
-          blamed.size(), run.output().lines().filter(it -> it.contains("error: ")).limit(12).toList());
+          blamed.size(),
+          run.output().lines().filter(it -> it.contains("error: ")).limit(12).toList());
       left = left.without(blamed);
     }
   }

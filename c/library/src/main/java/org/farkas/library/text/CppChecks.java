@@ -99,7 +99,10 @@ final class CppChecks {
         : macro(
             "EXPECT_NEAR",
             actual,
-            text + ", " + String.format(Locale.ROOT, "%.0e", share * (expected == 0 ? 1 : Math.abs(expected))));
+            text
+                + ", "
+                + String.format(
+                    Locale.ROOT, "%.0e", share * (expected == 0 ? 1 : Math.abs(expected))));
   }
 
   /** What stands outside all parentheses and literals. */
@@ -114,7 +117,9 @@ final class CppChecks {
 
   /** It can stand in a macro, and beside an operator. */
   private static String operand(String code) {
-    return outside(code).replaceAll("<[^,]*>", "").matches("(?s).*[ ,].*") ? "(" + code + ")" : code;
+    return outside(code).replaceAll("<[^,]*>", "").matches("(?s).*[ ,].*")
+        ? "(" + code + ")"
+        : code;
   }
 
   private static String argument(String code) {

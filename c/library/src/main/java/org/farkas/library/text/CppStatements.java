@@ -90,7 +90,9 @@ public final class CppStatements {
               .orElseGet(
                   () ->
                       text(
-                          (constructs || !value.matches("(?s).*\\)|delete .*|.* = .*|.* [^\\w ]+= .*")
+                          (constructs
+                                      || !value.matches(
+                                          "(?s).*\\)|delete .*|.* = .*|.* [^\\w ]+= .*")
                                   ? "(void)(" + value + ")"
                                   : value)
                               + ";"));
@@ -217,8 +219,7 @@ public final class CppStatements {
     boolean needsType =
         maker.type() != parameter.type()
             && (isReceiver ? isHidden(maker, parameter, call) : call.overloaded());
-    boolean needsConst =
-isReceiver && call.hasMutableTwin() && !maker.isConstant();
+    boolean needsConst = isReceiver && call.hasMutableTwin() && !maker.isConstant();
     if (cpp.passing() == Passing.POINTER) {
       return needsType ? CppLiterals.cast(pointerType(cpp), pointer(name)) : pointer(name);
     }

@@ -143,8 +143,7 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
   private static String argument(Value value, int position) {
     String word = "farkas_in[" + position + "]";
     String type = CppSupport.declarable(value.spelling());
-    String pointer =
-        "(%s%s *)%s.pointer".formatted(type, value.isConstant() ? " const" : "", word);
+    String pointer = "(%s%s *)%s.pointer".formatted(type, value.isConstant() ? " const" : "", word);
     return switch (value.passing()) {
       case POINTER -> "(" + pointer + ")";
       case REFERENCE, COPY, CONSTRUCTION -> "(*" + pointer + ")";
@@ -154,7 +153,8 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
             ((CType.Pointer) value.type()).pointee() instanceof CType.Int it
                 ? it.spelling()
                 : ((CType.Floating) ((CType.Pointer) value.type()).pointee()).spelling();
-        String data = "((const %s *)%s.pointer, farkas_lengths[%d])".formatted(element, word, position);
+        String data =
+            "((const %s *)%s.pointer, farkas_lengths[%d])".formatted(element, word, position);
         yield type.startsWith("std::array<")
             ? type + "(*" + pointer + ")"
             : type.equals("std::string_view")
@@ -166,7 +166,9 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
               .formatted(
                   type,
                   word,
-                  value.type().isInteger() ? "number" : value.type().isNumber() ? "real" : "pointer");
+                  value.type().isInteger()
+                      ? "number"
+                      : value.type().isNumber() ? "real" : "pointer");
     };
   }
 

@@ -91,7 +91,9 @@ public record LibraryTest(
             0, scenario.operations().stream().map(Scenario.Operation::name).toList().indexOf(name));
     return new LibraryTest(
         scenario,
-        checks.stream().filter(it -> it.member.isEmpty() || it.kind == Kind.THROWS || it.step >= first).toList(),
+        checks.stream()
+            .filter(it -> it.member.isEmpty() || it.kind == Kind.THROWS || it.step >= first)
+            .toList(),
         name.equals(function()) ? key : first,
         keepsBlocks,
         keepsState);

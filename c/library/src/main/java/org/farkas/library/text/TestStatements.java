@@ -217,29 +217,30 @@ public final class TestStatements {
    * @param roomForEnd whether the NUL of a string literal must fit, as in C++
    */
   static String array(
-      LibraryApi api, String name, ApiParameter parameter, ScenarioValue value, boolean roomForEnd) {
+      LibraryApi api,
+      String name,
+      ApiParameter parameter,
+      ScenarioValue value,
+      boolean roomForEnd) {
     CType type = parameter.pointee().voidAsBytes();
     String data = LibraryTest.contents(value);
-        long capacity = LibraryTest.capacity(value, type.sizeBytes());
-        String initialiser =
-            roomForEnd && capacity > 0 && capacity == data.length()
-                ? ValueText.list(data, type)
-                : ValueText.initialiser(data, type);
-        boolean needsEnd =
-            capacity == 0
-                && initialiser.startsWith("{")
-                && api.types().get(parameter.type()).isText();
-        long count = needsEnd ? data.length() / type.sizeBytes() + 1 : capacity;
-        boolean mayHoldObjects =
-            !parameter.isConstant() && parameter.pointee() instanceof CType.Void;
-        return "%s%s%s[%s]%s = %s;"
-                .formatted(
-                    storage(count * type.sizeBytes()),
-                    parameter.isConstant() ? "const " : "",
-                    api.declare(type, name),
-                    count == 0 ? "" : count,
-                    mayHoldObjects ? " __attribute__((aligned(16)))" : "",
-                    initialiser);
+    long capacity = LibraryTest.capacity(value, type.sizeBytes());
+    String initialiser =
+        roomForEnd && capacity > 0 && capacity == data.length()
+            ? ValueText.list(data, type)
+            : ValueText.initialiser(data, type);
+    boolean needsEnd =
+        capacity == 0 && initialiser.startsWith("{") && api.types().get(parameter.type()).isText();
+    long count = needsEnd ? data.length() / type.sizeBytes() + 1 : capacity;
+    boolean mayHoldObjects = !parameter.isConstant() && parameter.pointee() instanceof CType.Void;
+    return "%s%s%s[%s]%s = %s;"
+        .formatted(
+            storage(count * type.sizeBytes()),
+            parameter.isConstant() ? "const " : "",
+            api.declare(type, name),
+            count == 0 ? "" : count,
+            mayHoldObjects ? " __attribute__((aligned(16)))" : "",
+            initialiser);
   }
 
   private static String storage(long bytes) {

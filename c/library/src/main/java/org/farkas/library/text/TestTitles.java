@@ -91,8 +91,8 @@ public final class TestTitles {
                 it ->
                     it.kind() == LibraryTest.Kind.THROWS
                         || (it.kind() == LibraryTest.Kind.TEXT
-                        && !it.member().isEmpty()
-                        && it.value().contains(" ")))
+                            && !it.member().isEmpty()
+                            && it.value().contains(" ")))
             .map(
                 it ->
                     it.kind() == LibraryTest.Kind.THROWS

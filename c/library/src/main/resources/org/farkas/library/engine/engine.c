@@ -77,7 +77,7 @@ int main(void) {
       slots, slot_count, shared->runs, shared->failed_runs, shared->leaking, shared->unstable, shared->entry_count, searched);
   PRINT("%d tests in %ld ms; %d for mutants in %ld ms; %d restarts\",\"mutants\":\"", test_count, strengthen_start - searched,
       shared->killer_count, now_millis() - strengthen_start, restarts);
-  for (int i = 0; i < mutant_count; i++) PRINT("%c", mutants[i].is_killed ? 'k' : mutants[i].witness ? 's' : '-');
+  for (int i = 0; i < mutant_count; i++) PRINT("%c", mutants[i].is_killed || mutants[i].is_running ? 'k' : mutants[i].witness ? 's' : '-');
   PRINT("\",\"made\":[");
   for (int i = 0; i < type_count; i++) PRINT("%s%d", i ? "," : "", types[i].was_made);
   PRINT("],\"builds\":[");

@@ -84,7 +84,9 @@ struct entry {
 enum { REACHED, EQUAL, ONE_MORE, ONE_LESS, FAR_MORE, FAR_LESS, NEARNESS_KINDS };
 
 static struct mutant {
-  int is_killed, turns, is_near; /* whether its witness is near to its limit */
+  int is_killed, turns;
+  int is_near;    /* whether its witness is near to its limit */
+  int is_running; /* stays set if it has ended a worker */
   unsigned tries[NEARNESS_KINDS];
   struct entry *witness; /* a scenario that reaches it */
 } *mutants;

@@ -46,13 +46,16 @@ static int reach_mutants(const struct scenario *scenario, int checked) {
 
 /* A suite without sanitizers may not notice an invalid access. */
 static int kills(const struct scenario *scenario, int number, int checks_leaks) {
-  if (run_mutant(scenario, number)) return !shows_expected() || (checks_leaks && leaked_blocks() > 0);
+  mutants[number].is_running = 1;
+  int passes = run_mutant(scenario, number);
+  mutants[number].is_running = 0;
+  if (passes) return !shows_expected() || (checks_leaks && leaked_blocks() > 0);
   return run.fault != OUT_OF_BOUNDS && run.fault != USE_AFTER_FREE && run.fault != BEYOND_ARGUMENT && run.fault != UNDEFINED;
 }
 
 static int is_worth_a_try(int number) {
   int worth = 0;
-  for (int kind = 0; kind < NEARNESS_KINDS; kind++) {
+  for (int kind = 0; kind < NEARNESS_KINDS && !mutants[number].is_running; kind++) {
     unsigned *tries = &mutants[number].tries[kind], beyond = 1 + *tries / persistence;
     if (nearness[number] >> kind & 1 && one_in(beyond * beyond * beyond)) worth = 1, ++*tries;
   }

@@ -35,7 +35,11 @@ public record LinkedCppSuite(
       """;
 
   private static final String QUIET =
-      Stream.of("deprecated-declarations", "unused-result", "unused-variable", "unused-but-set-variable")
+      Stream.of(
+              "deprecated-declarations",
+              "unused-result",
+              "unused-variable",
+              "unused-but-set-variable")
           .map("#pragma GCC diagnostic ignored \"-W%s\"\n"::formatted)
           .collect(Collectors.joining());
 
@@ -76,7 +80,9 @@ public record LinkedCppSuite(
                     .formatted(all.indexOf(it) + 1, it))
         .collect(
             Collectors.joining(
-                "", all.isEmpty() ? "" : "/* The library calls these, but no test does. */\n", all.isEmpty() ? "" : "\n"));
+                "",
+                all.isEmpty() ? "" : "/* The library calls these, but no test does. */\n",
+                all.isEmpty() ? "" : "\n"));
   }
 
   /**
@@ -164,10 +170,13 @@ public record LinkedCppSuite(
             """
                 .formatted(command.replace("*/", "*''/"), unit));
     out.append(includes).append(PROCESSES).append('\n').append(stubs()).append(support);
-    runs.forEach(it -> out.append("static void finding_%s() {\n%s}\n\n".formatted(it.id, it.plainText())));
+    runs.forEach(
+        it -> out.append("static void finding_%s() {\n%s}\n\n".formatted(it.id, it.plainText())));
     out.append(CppSuite.resource("findings.cpp")).append("\nint main() {\n");
     for (int i = 0; i < runs.size(); i++) {
-      out.append("  farkas_show_finding(%d, \"finding_%2$s\", finding_%2$s);\n".formatted(i + 1, runs.get(i).id));
+      out.append(
+          "  farkas_show_finding(%d, \"finding_%2$s\", finding_%2$s);\n"
+              .formatted(i + 1, runs.get(i).id));
     }
     return out + "}\n";
   }

@@ -1,15 +1,15 @@
 package org.farkas.replay.trial;
 
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Activity;
 import org.farkas.base.ContentHash;
@@ -200,7 +200,12 @@ public record SuiteCompiler(
     // Of two definitions, the linker takes the first, and only the prebuilt objects have marks.
     Map<Boolean, List<String>> prebuilt =
         build.libraries().stream().collect(Collectors.partitioningBy(it -> it.endsWith(".o")));
-    Stream.of(prebuilt.getOrDefault(true, List.of()), objects, prebuilt.getOrDefault(false, List.of()), libraries).forEach(all::addAll);
+    Stream.of(
+            prebuilt.getOrDefault(true, List.of()),
+            objects,
+            prebuilt.getOrDefault(false, List.of()),
+            libraries)
+        .forEach(all::addAll);
 
     if (build.cpp()) {
       all.add("-lstdc++");

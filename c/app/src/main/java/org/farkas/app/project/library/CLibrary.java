@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.source.language.Language;
-import org.farkas.testcase.scenario.Scenario;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,12 +12,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.FlagPaths;
-import org.farkas.app.GenerateOptions;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
@@ -28,8 +23,6 @@ import org.farkas.emit.LinkedSuite;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.HeaderDeclarations;
-import org.farkas.frontend.clang.driver.BuildSettings;
-import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.output.OutputFile;
 import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
@@ -43,7 +36,8 @@ import org.farkas.library.text.SupportText;
 import org.farkas.library.text.TestStatements;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.source.FunctionInfo;
-import org.farkas.testcase.ShapeOptions;
+import org.farkas.source.language.Language;
+import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
 /** A C library. Its suite leads allocations and calls of the system to stubs. */
@@ -81,7 +75,10 @@ final class CLibrary extends OpenLibrary {
     findExternals();
     this.program =
         new LibraryProgram(
-            files.stream().map(LibraryFile::compiled).toList(), replacements, Language.C, context.newFolder());
+            files.stream().map(LibraryFile::compiled).toList(),
+            replacements,
+            Language.C,
+            context.newFolder());
     this.examples =
         new UsageExamples(
             exposed.functions().stream().map(FunctionInfo::spelling).collect(Collectors.toSet()),
@@ -156,14 +153,18 @@ final class CLibrary extends OpenLibrary {
   }
 
   private Stream<ModuleSource> definers(FunctionInfo function) {
-    return files.stream().filter(it -> it.symbols().defined().contains(function.name())).map(LibraryFile::source);
+    return files.stream()
+        .filter(it -> it.symbols().defined().contains(function.name()))
+        .map(LibraryFile::source);
   }
 
   private LibraryApi api(boolean withInline) {
     return LibraryApi.of(
         new LibraryApi.Request(
             exposed.functions().stream()
-                .filter(it -> (withInline || !it.fileLocal()) && isUnrestricted(it.name(), definers(it)))
+                .filter(
+                    it ->
+                        (withInline || !it.fileLocal()) && isUnrestricted(it.name(), definers(it)))
                 .toList(),
             fixtures,
             missing,
@@ -245,11 +246,7 @@ final class CLibrary extends OpenLibrary {
       List<String> flags = new ArrayList<>(alike ? List.of() : suiteFlags(file));
       stubHeader().ifPresent(it -> flags.addAll(List.of("-I.", "-include", Draft.name(it))));
       flags.addAll(file.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
-      others.add(
-          OtherFile.behind(
-              others,
-pathOf(file.source()),
-              flags));
+      others.add(OtherFile.behind(others, pathOf(file.source()), flags));
     }
     SupportText support = support(context.tests()::relativize);
     String guard =
@@ -295,7 +292,9 @@ pathOf(file.source()),
   Path buildChecked(String calls) throws IOException {
     Path file =
         Files.writeString(
-            context.newFolder().resolve("calls.c"), LibraryTrial.CHECKED_HEAP + calls, StandardCharsets.ISO_8859_1);
+            context.newFolder().resolve("calls.c"),
+            LibraryTrial.CHECKED_HEAP + calls,
+            StandardCharsets.ISO_8859_1);
     return program.link(
         LibraryObject.compile(file, flagsOfCalls(), file.resolveSibling("calls.o")).object(),
         program.meter(_ -> true),

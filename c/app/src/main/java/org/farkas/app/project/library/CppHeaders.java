@@ -31,7 +31,11 @@ record CppHeaders(List<Path> headers, CppInterface declared) {
    * headers is its own header, and so are the files of fixtures.
    */
   static CppHeaders of(
-      List<LibraryFile> files, List<Path> ofFixtures, List<String> flags, ProjectTexts texts, LibraryContext context)
+      List<LibraryFile> files,
+      List<Path> ofFixtures,
+      List<String> flags,
+      ProjectTexts texts,
+      LibraryContext context)
       throws IOException {
     List<Path> included =
         files.stream()
@@ -40,11 +44,19 @@ record CppHeaders(List<Path> headers, CppInterface declared) {
             .filter(it -> it.startsWith(context.root()) && context.sources().measured().test(it))
             .toList();
     List<Path> headers = new ArrayList<>(choose(included, flags, texts, context));
-    if (headers.isEmpty() && files.size() == 1 && files.getFirst().sources().size() == 1 && !files.getFirst().hasMain() && context.sources().isTree()) {
+    if (headers.isEmpty()
+        && files.size() == 1
+        && files.getFirst().sources().size() == 1
+        && !files.getFirst().hasMain()
+        && context.sources().isTree()) {
       headers.add(context.root().resolve(files.getFirst().source().file()));
     }
     ofFixtures.stream()
-        .filter(it -> files.stream().flatMap(file -> file.sources().stream()).noneMatch(source -> source.file().equals(it)))
+        .filter(
+            it ->
+                files.stream()
+                    .flatMap(file -> file.sources().stream())
+                    .noneMatch(source -> source.file().equals(it)))
         .map(context.root()::resolve)
         .filter(it -> !headers.contains(it))
         .forEach(headers::add);
@@ -57,6 +69,9 @@ record CppHeaders(List<Path> headers, CppInterface declared) {
               texts.callers(),
               context.newFolder());
       if (read.error().isEmpty()) {
+        if (headers.removeIf(it -> included.contains(it) && read.definers().contains(it))) {
+          continue; // the suite would define its functions again
+        }
         return new CppHeaders(headers, read.declared());
       }
       DebugLog.log("the public headers do not compile together: %s", read.error().get());

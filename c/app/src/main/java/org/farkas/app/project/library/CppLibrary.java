@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.app.project.sources.ModuleSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
+import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
 import org.farkas.base.Shell;
 import org.farkas.emit.cpp.LinkedCppSuite;
@@ -71,12 +71,20 @@ final class CppLibrary extends OpenLibrary {
       throws IOException {
     super(unit, own, context);
     List<String> flags = forTests(LibraryFile.checkedFlags(own.getFirst().source(), context));
-    this.exposed = CppHeaders.of(own, fixtures.stream().map(LibraryOptions.Fixture::file).toList(), flagsOfCalls(), texts, context);
+    this.exposed =
+        CppHeaders.of(
+            own,
+            fixtures.stream().map(LibraryOptions.Fixture::file).toList(),
+            flagsOfCalls(),
+            texts,
+            context);
     files.removeIf(it -> exposed.headers().contains(context.root().resolve(it.source().file())));
     CppInterface declared = withFixtures(exposed.declared(), fixtures);
     this.examples =
         new UsageExamples(
-            declared.calls().stream().map(CppInterface.Call::simpleName).collect(Collectors.toSet()),
+            declared.calls().stream()
+                .map(CppInterface.Call::simpleName)
+                .collect(Collectors.toSet()),
             declared.constants().keySet());
     texts.callers().forEach(examples::read);
     Path headers =
@@ -100,16 +108,22 @@ final class CppLibrary extends OpenLibrary {
                 .map(
                     it ->
                         ThunkObject.Headers.marked(
-                            it, new LibraryObject.Marked(it.model(), new HitMarks(it.model()), firstSlot)))
+                            it,
+                            new LibraryObject.Marked(
+                                it.model(), new HitMarks(it.model()), firstSlot)))
                 .orElseGet(
-                    () -> new ThunkObject.Headers(exposed.preamble(it -> it), flagsOfCalls(), Optional.empty())),
+                    () ->
+                        new ThunkObject.Headers(
+                            exposed.preamble(it -> it), flagsOfCalls(), Optional.empty())),
             context.newFolder());
     List<LibraryObject> objects =
-        Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object())).toList();
+        Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
+            .toList();
     Map<String, String> replacements = Externals.ofCpp(objects);
     this.program = new LibraryProgram(objects, replacements, Language.CPP, context.newFolder());
     Set<String> ofSources = new TreeSet<>(replacements.keySet());
-    ofSources.removeIf(it -> files.stream().noneMatch(file -> file.symbols().needed().contains(it)));
+    ofSources.removeIf(
+        it -> files.stream().noneMatch(file -> file.symbols().needed().contains(it)));
     this.suite =
         new LinkedCppSuite(
             unit,
@@ -121,7 +135,8 @@ final class CppLibrary extends OpenLibrary {
         unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
   }
 
-  private static CppInterface withFixtures(CppInterface all, List<LibraryOptions.Fixture> fixtures) {
+  private static CppInterface withFixtures(
+      CppInterface all, List<LibraryOptions.Fixture> fixtures) {
     for (LibraryOptions.Fixture each : fixtures) {
       if (all.calls().stream().noneMatch(it -> it.name().equals(each.function()))) {
         throw LibraryProgram.failure(
@@ -161,7 +176,9 @@ final class CppLibrary extends OpenLibrary {
         ? TestFramework.named(stored.get())
         : TestFramework.named("googletest")
             .filter(
-                it -> FrameworkLibrary.find(it, List.of(), context.tests(), context.scratch()).isPresent());
+                it ->
+                    FrameworkLibrary.find(it, List.of(), context.tests(), context.scratch())
+                        .isPresent());
   }
 
   /** Frameworks and the supporting code need C++14. */
@@ -224,7 +241,9 @@ final class CppLibrary extends OpenLibrary {
         .map(
             it ->
                 new LinkedCppSuite.Body(
-                    it.getKey(), CppStatements.of(api(), it.getValue()), it.getValue().keepsState()))
+                    it.getKey(),
+                    CppStatements.of(api(), it.getValue()),
+                    it.getValue().keepsState()))
         .toList();
   }
 

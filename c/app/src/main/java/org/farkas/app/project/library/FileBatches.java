@@ -66,7 +66,8 @@ record FileBatches(LibraryContext context) {
     int wanted = context.options().deterministic() ? 2 : context.options().cores();
     int count =
         Math.max(
-            Math.clamp(files.size() / LEAST_FILES, 1, wanted), Math.ceilDiv(files.size(), MOST_FILES));
+            Math.clamp(files.size() / LEAST_FILES, 1, wanted),
+            Math.ceilDiv(files.size(), MOST_FILES));
     return IntStream.range(0, count)
         .mapToObj(i -> files.subList(i * files.size() / count, (i + 1) * files.size() / count))
         .toList();
@@ -81,8 +82,7 @@ record FileBatches(LibraryContext context) {
           LibraryObject.errorsOf(
               file(left), LibraryFile.flags(left.getFirst(), context).original());
       Map<Boolean, List<ModuleSource>> blamed =
-          left.stream()
-              .collect(Collectors.partitioningBy(it -> isBlamed(it, errors)));
+          left.stream().collect(Collectors.partitioningBy(it -> isBlamed(it, errors)));
       if (errors.isEmpty()) {
         all.add(left);
         return all;

@@ -1,16 +1,15 @@
 package org.farkas.app.project.library;
 
-import org.farkas.source.language.Language;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.function.ToLongFunction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.app.committed.RecordFile;
 import org.farkas.app.project.module.LibraryCredit;
 import org.farkas.app.project.sources.ModuleSource;
@@ -26,6 +25,7 @@ import org.farkas.library.api.ApiParameter;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
@@ -60,7 +60,8 @@ public final class Libraries {
     this.context = context;
     this.wishes = wishes;
     this.unjudged = new ArrayList<>(StoredLibrary.in(context.layout().resolve("")));
-    this.storedLanguages = unjudged.stream().map(StoredLibrary::language).collect(Collectors.toSet());
+    this.storedLanguages =
+        unjudged.stream().map(StoredLibrary::language).collect(Collectors.toSet());
     this.taken = new HashSet<>(context.sources().taken());
     this.result =
         new Result(
@@ -69,7 +70,8 @@ public final class Libraries {
                 new Measurement(context.root()),
                 new ArrayList<>(),
                 new RecordedCalls(),
-                new ArrayList<>()), new MeasuredFiles());
+                new ArrayList<>()),
+            new MeasuredFiles());
     unjudged.forEach(it -> taken.add(it.unit()));
   }
 
@@ -164,7 +166,14 @@ public final class Libraries {
     }
     context.user().status("library", "testing through the public interface");
     Budget compiling =
-        hurries() && unjudged.isEmpty() ? context.whole().slice(Math.max(Math.min(millis, options.totalMillis().orElse(0) / 2), LEAST_COMPILE_MILLIS)) : context.whole();
+        hurries() && unjudged.isEmpty()
+            ? context
+                .whole()
+                .slice(
+                    Math.max(
+                        Math.min(millis, options.totalMillis().orElse(0) / 2),
+                        LEAST_COMPILE_MILLIS))
+            : context.whole();
     List<LibraryFile> files = LibraryFile.of(ofC, 0, context, compiling);
     List<LibraryFile> cppFiles = new ArrayList<>();
     if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
@@ -188,7 +197,11 @@ public final class Libraries {
     LibraryGroups.of(cppFiles, context.sources().targets())
         .forEach(
             (target, group) ->
-                runOne(target, LibraryGroups.withNeeded(group, files), texts, part.applyAsLong(group)));
+                runOne(
+                    target,
+                    LibraryGroups.withNeeded(group, files),
+                    texts,
+                    part.applyAsLong(group)));
   }
 
   /** A folder that has library suites for one language gets none for the other by itself. */
@@ -201,7 +214,11 @@ public final class Libraries {
   }
 
   private void runOne(String target, List<LibraryFile> group, ProjectTexts texts, long millis) {
-    List<String> names = group.stream().flatMap(it -> it.sources().stream()).map(it -> it.file().toString()).toList();
+    List<String> names =
+        group.stream()
+            .flatMap(it -> it.sources().stream())
+            .map(it -> it.file().toString())
+            .toList();
     Optional<StoredLibrary> stored =
         unjudged.stream()
             .filter(it -> it.language() == group.getFirst().language())
@@ -221,13 +238,23 @@ public final class Libraries {
                       it ->
                           it.getFirst().language() == Language.C
                               ? new CLibrary(unit, it, fixturesIn(Language.C), texts, context)
-                              : new CppLibrary(unit, it, fixturesIn(Language.CPP), stored.map(each -> each.build().framework()), texts, context), group);
+                              : new CppLibrary(
+                                  unit,
+                                  it,
+                                  fixturesIn(Language.CPP),
+                                  stored.map(each -> each.build().framework()),
+                                  texts,
+                                  context),
+                      group);
               if (stored.isPresent() || isWorthSearching(library)) {
                 result.reports.add(
                     context.run(
                         it ->
                             new LibraryRun(it, stored)
-                                .run(new LibrarySeeds(it, texts), () -> searchMillis(it, millis, share), result.credit),
+                                .run(
+                                    new LibrarySeeds(it, texts),
+                                    () -> searchMillis(it, millis, share),
+                                    result.credit),
                         library));
                 result.models.add(library);
               }

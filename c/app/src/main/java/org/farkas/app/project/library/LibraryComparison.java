@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.source.language.Language;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.TestStatements;
 import org.farkas.library.text.TestTitles;
 import org.farkas.report.TestOutcome;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 

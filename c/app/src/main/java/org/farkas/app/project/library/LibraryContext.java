@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.source.language.Language;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import org.farkas.job.output.EditableFiles;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.replay.build.NativeBuild;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** What all libraries of a run share. */

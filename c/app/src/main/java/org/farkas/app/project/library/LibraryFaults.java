@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.source.language.Language;
-import org.farkas.library.text.TestTitles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,10 +31,12 @@ import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.FakeFunction;
 import org.farkas.library.engine.FaultRun;
 import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.TestTitles;
 import org.farkas.replay.store.CompactScenario;
 import org.farkas.report.ModuleReport.Rank;
 import org.farkas.report.ModuleReport.RankedFinding;
 import org.farkas.report.ReportBuilder;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
@@ -51,7 +51,10 @@ record LibraryFaults(OpenLibrary library) {
       Pattern.compile("__SANITIZE_ADDRESS__|address_sanitizer");
 
   private String program() {
-    return ProjectLayout.TESTS + "/findings_" + library.unit + (library.language == Language.C ? ".c" : ".cpp");
+    return ProjectLayout.TESTS
+        + "/findings_"
+        + library.unit
+        + (library.language == Language.C ? ".c" : ".cpp");
   }
 
   private String scenarios() {
@@ -78,8 +81,7 @@ record LibraryFaults(OpenLibrary library) {
       return List.of();
     }
     String text = library.printCalls(tests);
-    Map<String, FaultRun> runs =
-        FaultRun.of(library.buildChecked(text));
+    Map<String, FaultRun> runs = FaultRun.of(library.buildChecked(text));
     Map<SourceSpan, RankedFinding> best = new TreeMap<>();
     Map<RankedFinding, LibraryTest> shownBy = new HashMap<>();
     tests.forEach(

@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.app.GenerateOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
+import org.farkas.app.GenerateOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Activity;
 import org.farkas.base.Budget;
@@ -41,16 +41,20 @@ record LibraryFile(
     LibraryObject compiled) {
 
   /** Compiles each file once. Their slots start at some number. */
-  static List<LibraryFile> of(List<ModuleSource> sources, int firstSlot, LibraryContext context, Budget time) {
+  static List<LibraryFile> of(
+      List<ModuleSource> sources, int firstSlot, LibraryContext context, Budget time) {
     List<Read> read =
         context.map(new FileBatches(context).of(sources), it -> read(it, context, time)).stream()
             .flatMap(List::stream)
             .toList();
     List<Optional<LibraryObject.Marked>> marks = new ArrayList<>();
     for (Read each : read) {
-      int first = firstSlot + marks.stream().flatMap(Optional::stream).mapToInt(it -> it.marks().slots()).sum();
+      int first =
+          firstSlot
+              + marks.stream().flatMap(Optional::stream).mapToInt(it -> it.marks().slots()).sum();
       marks.add(
-          each.text.map(it -> new LibraryObject.Marked(it.model(), new HitMarks(it.model()), first)));
+          each.text.map(
+              it -> new LibraryObject.Marked(it.model(), new HitMarks(it.model()), first)));
     }
     return context.map(
         IntStream.range(0, read.size()).boxed().toList(),
@@ -136,7 +140,8 @@ record LibraryFile(
   static List<String> checkedFlags(ModuleSource source, LibraryContext context) {
     return Stream.concat(
             absoluteFlags(source, context).stream(),
-            Stream.of("-D_GLIBCXX_ASSERTIONS").filter(_ -> Language.of(source.file()) == Language.CPP))
+            Stream.of("-D_GLIBCXX_ASSERTIONS")
+                .filter(_ -> Language.of(source.file()) == Language.CPP))
         .toList();
   }
 

@@ -1,9 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.base.DiagnosticException;
-import org.farkas.source.language.Language;
-import org.farkas.frontend.clang.MeasuredSource;
-import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,14 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
+import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.mutants.Change;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibrarySearch;
-import org.farkas.model.Mutant;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** The mutants of a library, numbered across its files, and what its new tests do to them. */
@@ -67,14 +66,14 @@ final class LibraryMutants {
     // A compilation that is stopped gains nothing.
     long allowed = Math.max(LEAST_COMPILE_MILLIS, searchMillis / 3);
     long expected =
-        library.files.stream().mapToLong(it -> it.compiled().millis()).sum() / context.options().cores();
-    if (library.language == Language.CPP && !context.options().deterministic() && 2 * expected > allowed) {
+        library.files.stream().mapToLong(it -> it.compiled().millis()).sum()
+            / context.options().cores();
+    if (library.language == Language.CPP
+        && !context.options().deterministic()
+        && 2 * expected > allowed) {
       return mutants;
     }
-    Budget time =
-        context.options().deterministic()
-            ? context.whole()
-            : context.time(allowed);
+    Budget time = context.options().deterministic() ? context.whole() : context.time(allowed);
     List<Path> objects =
         context.map(
             IntStream.range(0, library.files.size()).boxed().toList(),
@@ -91,8 +90,7 @@ final class LibraryMutants {
   private Optional<Path> compile(
       OpenLibrary library, int file, int first, int end, Predicate<String> functions, Budget time)
       throws IOException {
-    int[] own =
-        IntStream.range(first, end).filter(i -> functions.test(owners.get(i))).toArray();
+    int[] own = IntStream.range(first, end).filter(i -> functions.test(owners.get(i))).toArray();
     Optional<Path> object;
     try {
       object =

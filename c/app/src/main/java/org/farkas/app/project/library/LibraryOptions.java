@@ -1,9 +1,9 @@
 package org.farkas.app.project.library;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,7 +26,7 @@ public record LibraryOptions(Mode mode, List<Fixture> fixtures) {
   /** A function that builds a valid object, in a file that is named from the project's root. */
   public record Fixture(Path file, String function) {
     private static final Pattern FORM =
- Pattern.compile("([^\0]+\\.(?:c|cc|cpp|cxx|hh|hpp|hxx)):(\\w+(?:::\\w+)*)");
+        Pattern.compile("([^\0]+\\.(?:c|cc|cpp|cxx|hh|hpp|hxx)):(\\w+(?:::\\w+)*)");
 
     /** Reads {@code FILE:FUNCTION}. */
     public static Fixture parse(String text) {

@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.model.DecisionModel;
-import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.RecordFile;
@@ -21,8 +20,8 @@ import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFile;
-import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.text.LibraryTest;
+import org.farkas.model.DecisionModel;
 import org.farkas.model.SwitchInfo;
 import org.farkas.replay.store.CompactScenario;
 import org.farkas.testcase.scenario.Scenario;
@@ -145,7 +144,11 @@ final class LibraryRecord {
   OutputFile file(Draft suite, Ownership team) {
     StoredLibrary.Header header =
         new StoredLibrary.Header(
-            Stream.concat(library.own.stream(), library.files.stream()).flatMap(it -> it.sources().stream()).map(it -> it.file().toString()).distinct().toList(),
+            Stream.concat(library.own.stream(), library.files.stream())
+                .flatMap(it -> it.sources().stream())
+                .map(it -> it.file().toString())
+                .distinct()
+                .toList(),
             suite.build());
     SuiteRecord record =
         new SuiteRecord(

@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import java.util.function.LongSupplier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,11 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.committed.text.SuiteMerge;
@@ -34,7 +31,6 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.requirements.TestLink;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.app.run.StoredLibrary;
-import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -98,7 +94,8 @@ final class LibraryRun {
   }
 
   /** Credits the passing tests of the suite as it stands afterwards. */
-  LibraryReport run(LibrarySeeds seeds, LongSupplier searchMillis, LibraryCredit credit) throws IOException {
+  LibraryReport run(LibrarySeeds seeds, LongSupplier searchMillis, LibraryCredit credit)
+      throws IOException {
     Measurement into = credit.coverage();
     Set<String> dropped = new HashSet<>(judge());
     if ((changes.isEmpty() || !dropped.isEmpty()) && context.options().writesSuites()) {
@@ -112,14 +109,15 @@ final class LibraryRun {
       dropped.forEach(it -> record.functionOf(it).ifPresent(changed::add));
       if (!changed.isEmpty()) {
         BitSet wanted = seeds.slotsOf(it -> changed.contains(it) || !dropped.isEmpty());
-        credit
-            .unseen()
-            .addAll(
-                search(
-                    seeds,
+        SearchRounds.Result left =
+            new SearchRounds(library, seeds, this::open, this::add, added.values())
+                .run(
                     wanted,
+                    record.scenarios(),
                     it -> changed.contains(it) && context.options().existing().isEmpty(),
-                    searchMillis.getAsLong()));
+                    searchMillis.getAsLong());
+        credit.unseen().addAll(left.unseen());
+        blockingType = left.blockingType();
       }
       write();
     } else {
@@ -133,7 +131,9 @@ final class LibraryRun {
     context.map(
         List.<LibraryContext.Task<LibraryCredit, Boolean>>of(
             it -> it.findings().addAll(new LibraryFaults(library).confirm(faults)),
-            it -> library instanceof CLibrary ofC && new ReachedStates(ofC, trial.plainObjects).record(added, slots, it.calls())),
+            it ->
+                library instanceof CLibrary ofC
+                    && new ReachedStates(ofC, trial.plainObjects).record(added, slots, it.calls())),
         task -> optional(task, credit));
     slots.keySet().forEach(into::pass);
     changes.stream()
@@ -238,59 +238,6 @@ final class LibraryRun {
   private BitSet open(BitSet some) {
     slots.values().forEach(some::andNot);
     return some;
-  }
-
-  /**
-   * If the search stalls before a constructor, it goes on with the arguments that a solver finds.
-   * Returns the functions whose effects the new tests do not show well.
-   */
-  private List<String> search(
-      LibrarySeeds seeds, BitSet wanted, Predicate<String> needsTest, long millis)
-      throws IOException {
-    Budget time = context.time(millis);
-    LibraryMutants mutants = LibraryMutants.build(library, needsTest, millis);
-    // The time for the mutants' build is a part of the search's.
-    long left = Math.max(millis / 2, time.remainingMillis());
-    Path engine = library.engine();
-    LibrarySearch.Result found =
-        LibrarySearch.run(
-            engine,
-            library.api(),
-            seeds.request(
-                open(wanted), mutants.unreached(), needsTest, record.scenarios(), left));
-    add(found);
-    mutants.take(found);
-    List<String> unseen = found.unseen().stream().filter(needsTest).sorted().toList();
-    Set<String> builders = found.builders();
-    ToIntFunction<String> openSlots = name -> open(seeds.slotsOf(name::equals)).cardinality();
-    List<Scenario> solved =
-        !(library instanceof CLibrary ofC) ? List.of() : new ConstructorSolver(ofC)
-            .solve(
-                name ->
-                    needsTest.test(name)
-                        && (!builders.contains(name)
-                            || 4 * openSlots.applyAsInt(name)
-                                > seeds.slotsOf(name::equals).cardinality()),
-                time.slice(open(wanted).isEmpty() ? 0 : time.remainingMillis() / 3));
-    if (!solved.isEmpty()) {
-      Set<String> tested =
-          added.values().stream().map(LibraryTest::function).collect(Collectors.toSet());
-      found =
-          LibrarySearch.run(
-              engine,
-              library.api(),
-              seeds.request(
-                  wanted,
-                  mutants.unreached(),
-                  needsTest.and(it -> !tested.contains(it)),
-                  Stream.concat(
-                      solved.stream(), added.values().stream().map(LibraryTest::scenario)),
-                  time.remainingMillis()));
-      add(found);
-      mutants.take(found);
-    }
-    blockingType = library.api().mostNeeded(found.unmade(), openSlots).orElse("");
-    return Stream.concat(unseen.stream(), mutants.weaklyTested().stream()).distinct().toList();
   }
 
   /** Returns the failing tests that the user lets it drop. */

@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import java.util.function.UnaryOperator;
-import org.farkas.library.engine.LibraryObject;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -9,12 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.library.api.UsageExamples;
+import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.model.Decision;
 import org.farkas.model.SwitchInfo;
@@ -35,8 +35,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
   /** The slots of some functions, without those that the project's own tests cover. */
   BitSet slotsOf(Predicate<String> functions) {
     BitSet all = new BitSet();
-    Optional<Measurement> existing =
-        library.context.of(library.own.getFirst().source()).existing();
+    Optional<Measurement> existing = library.context.of(library.own.getFirst().source()).existing();
     library
         .marks()
         .forEach(
@@ -72,14 +71,16 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
     ProjectOptions options = library.context.options();
     long forMutants = Math.min(mostMillis / 3, MILLIS_PER_MUTANT * mutants.cardinality());
     long millis =
-        Math.max(500, Math.min(mostMillis - forMutants, 2_000 + MILLIS_PER_SLOT * wanted.cardinality()));
+        Math.max(
+            500, Math.min(mostMillis - forMutants, 2_000 + MILLIS_PER_SLOT * wanted.cardinality()));
     UsageExamples own = new UsageExamples(Set.of(), Set.of());
-    library.own.stream().flatMap(it -> it.sources().stream()).forEach(
-        it ->
-            own.read(
-                ProjectFiles.text(
-                    library.context.root().resolve(it.file()),
-                    StandardCharsets.ISO_8859_1)));
+    library.own.stream()
+        .flatMap(it -> it.sources().stream())
+        .forEach(
+            it ->
+                own.read(
+                    ProjectFiles.text(
+                        library.context.root().resolve(it.file()), StandardCharsets.ISO_8859_1)));
     Stream<String> given =
         library.options.contract().samples().stream()
             .flatMap(it -> it.read().stream())
@@ -109,8 +110,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
             .toList(),
         Stream.concat(
                 stored,
-                library.callOrders()
-                    .map(it -> LibrarySearch.scenario(it, new LinkedHashMap<>())))
+                library.callOrders().map(it -> LibrarySearch.scenario(it, new LinkedHashMap<>())))
             .toList());
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.app.project.sources.ModuleSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.project.kept.Draft;
+import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.library.api.LibraryApi;
@@ -74,7 +74,9 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   /** Builds such a program with sanitizers, which also guard the arguments. */
   abstract Path buildChecked(String calls) throws IOException;
 
-  /** Whether a fault may be due to a stub, after a callback or stub has answered or without that. */
+  /**
+   * Whether a fault may be due to a stub, after a callback or stub has answered or without that.
+   */
   abstract boolean mayBlameStubs(boolean afterCallback);
 
   Stream<LibraryObject.Marked> marks() {

@@ -31,7 +31,8 @@ final class ProjectTexts {
   private static final int MAX_SAMPLE_BYTES = 1200;
   private static final Pattern OF_USERS =
       Pattern.compile("(?i)(.*/)?(\\w*(example|sample|demo|fuzz|corpus|data)\\w*/.*|readme[^/]*)");
-  private static final Pattern CODE = Pattern.compile("(?i).*(\\.([ch](c|h|pp|xx)?|toml)|readme[^/]*)");
+  private static final Pattern CODE =
+      Pattern.compile("(?i).*(\\.([ch](c|h|pp|xx)?|toml)|readme[^/]*)");
   private static final Pattern BUILD =
       Pattern.compile("(.*/)?(CMakeLists\\.txt|meson\\.build|(GNUm|M|m)akefile(\\.am)?)");
   private static final Pattern INSTALLS =
@@ -93,7 +94,9 @@ final class ProjectTexts {
 
   /** Named from the root. */
   List<Path> headers() {
-    return files.stream().filter(it -> HEADER.matcher(String.valueOf(it.getFileName())).matches()).toList();
+    return files.stream()
+        .filter(it -> HEADER.matcher(String.valueOf(it.getFileName())).matches())
+        .toList();
   }
 
   List<String> callers() {

@@ -1,6 +1,5 @@
 package org.farkas.app.project.module;
 
-import org.farkas.report.SearchResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +13,11 @@ import org.farkas.app.generate.SearchResults;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.ContentHash;
 import org.farkas.base.SourceSpan;
-import org.farkas.job.Version;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.VerdictExplanation;
+import org.farkas.job.Version;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.OpenReason;
 import org.farkas.model.SourceFunction;
@@ -26,8 +26,8 @@ import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.Report;
 import org.farkas.report.ReportBuilder;
+import org.farkas.report.SearchResult;
 import org.farkas.report.Totals;
-import org.farkas.criteria.VerdictExplanation;
 import org.farkas.report.json.ResultJson;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.language.Language;
@@ -97,7 +97,14 @@ public record MeasuredModule(
         folder + "/" + ModuleState.FILE_NAME,
         RecordJson.write(
             new ModuleState(
-                ModuleState.FORMAT, SETTINGS, Map.of(), Map.of(), List.of(), List.of(), result, 0)));
+                ModuleState.FORMAT,
+                SETTINGS,
+                Map.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                result,
+                0)));
     return result;
   }
 

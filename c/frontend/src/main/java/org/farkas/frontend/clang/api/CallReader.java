@@ -161,7 +161,9 @@ record CallReader(TranslationUnit unit, ValueReader values) {
       case "()" -> Optional.of("$0" + list(1, count));
       case "[]" -> Optional.of("$0[$1]").filter(_ -> count == 2);
       case "->" -> Optional.of("$0.operator->()");
-      case "++", "--" -> Optional.of(count == 1 ? sign + "$0" : "$0.operator" + sign + "($1)").filter(_ -> isMethod || count == 1);
+      case "++", "--" ->
+          Optional.of(count == 1 ? sign + "$0" : "$0.operator" + sign + "($1)")
+              .filter(_ -> isMethod || count == 1);
       default ->
           Optional.of(count == 1 ? sign + "$0" : "$0 " + sign + " $1")
               .filter(it -> !it.equals("&$0"));

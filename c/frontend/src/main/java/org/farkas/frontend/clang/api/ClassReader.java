@@ -180,7 +180,8 @@ final class ClassReader {
                     .map(AstNode::cursor)
                     .filter(ClassReader::isFunction)
                     .filter(it -> clang_CXXMethod_isVirtual(it) == 0 || !CppNames.isPublic(it))
-                    .forEach(it -> names.add(ValueReader.spelled(owner) + "::" + Cursors.name(it))));
+                    .forEach(
+                        it -> names.add(ValueReader.spelled(owner) + "::" + Cursors.name(it))));
     return names;
   }
 }

@@ -151,7 +151,14 @@ public record CppInterface(
             .map(
                 it ->
                     functions.contains(it.name)
-                        ? new Call(it.name, Kind.FIXTURE, it.form, it.parameters, it.result, it.overloaded, it.hasMutableTwin)
+                        ? new Call(
+                            it.name,
+                            Kind.FIXTURE,
+                            it.form,
+                            it.parameters,
+                            it.result,
+                            it.overloaded,
+                            it.hasMutableTwin)
                         : it)
             .toList());
   }

@@ -40,7 +40,9 @@ final class FakeText {
                     "[](%s)%s { %s }"
                         .formatted(
                             parameters(function, names),
-                            result.kind() == CXType_Void ? "" : " -> " + ValueReader.spelled(result),
+                            result.kind() == CXType_Void
+                                ? ""
+                                : " -> " + ValueReader.spelled(result),
                             body("callback", function, names, answer, values)))
             .toList();
   }

@@ -75,7 +75,9 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
                       .callee(
                           "%s%s(%s)"
                               .formatted(
-                                  callee, name.startsWith("operator") ? "" : "<" + each + ">", list),
+                                  callee,
+                                  name.startsWith("operator") ? "" : "<" + each + ">",
+                                  list),
                           name)
                       .stream();
             })

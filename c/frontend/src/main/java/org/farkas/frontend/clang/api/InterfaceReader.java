@@ -2,6 +2,7 @@ package org.farkas.frontend.clang.api;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplatePartialSpecialization;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
@@ -11,8 +12,11 @@ import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
 import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
 import static org.bytedeco.llvm.global.clang.CXCursor_TypeAliasDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_TypedefDecl;
+import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isFunctionInlined;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
@@ -39,17 +43,14 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.HeaderDeclarations;
 import org.farkas.frontend.clang.api.CppInterface.Call;
-import org.farkas.frontend.clang.api.CppInterface.Kind;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
 import org.farkas.frontend.clang.api.CppInterface.Type;
 import org.farkas.frontend.clang.api.CppInterface.Value;
 import org.farkas.frontend.clang.ast.AstNode;
-import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
-import org.farkas.source.CType;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -84,9 +85,11 @@ public final class InterfaceReader {
   private final ClassReader members;
   private final ValueReader values;
   private final CallReader reader;
+  private final HelperCalls helpers;
   private final List<Call> calls = new ArrayList<>();
   private final SequencedMap<String, Type> classes = new LinkedHashMap<>();
   private final SequencedMap<String, List<CXCursor>> functions = new LinkedHashMap<>();
+  private final Set<Path> definers = new HashSet<>();
   private final Map<String, Boolean> publicFiles = new HashMap<>();
 
   private InterfaceReader(TranslationUnit unit, Predicate<Path> isPublic, TemplateProbes probes) {
@@ -96,10 +99,15 @@ public final class InterfaceReader {
     this.members = new ClassReader(unit, probes);
     this.values = new ValueReader(unit, members::isMoveOnly);
     this.reader = new CallReader(unit, values);
+    this.helpers = new HelperCalls(values, members, calls, classes);
   }
 
-  /** The calls, or the first error in the headers. */
-  public record Result(CppInterface declared, Optional<String> error) {}
+  /**
+   * The calls, or the first error in the headers.
+   *
+   * @param definers the headers that define a function which only one file may have
+   */
+  public record Result(CppInterface declared, Optional<String> error, Set<Path> definers) {}
 
   /**
    * Reads the headers.
@@ -123,10 +131,13 @@ public final class InterfaceReader {
               Files.writeString(scratch.resolve("interface.cpp"), includes + probes.text()),
               Language.CPP,
               flags,
-              unit ->
-                  new Result(
-                      new InterfaceReader(unit, isPublic, probes).read(),
-                      unit.firstError().filter(_ -> asked == 0).map(it -> it.text())));
+              unit -> {
+                InterfaceReader reader = new InterfaceReader(unit, isPublic, probes);
+                return new Result(
+                    reader.read(),
+                    unit.firstError().filter(_ -> asked == 0).map(it -> it.text()),
+                    reader.definers);
+              });
       if (result.error.isPresent() || probes.count() == asked || reading == MAX_READINGS) {
         return result;
       }
@@ -154,8 +165,8 @@ public final class InterfaceReader {
             .filter(it -> it.kind() == CXType_Record && !Cursors.inSystemHeader(it))
             .filter(it -> classes.containsKey(ValueReader.spelled(it)))
             .toList();
-    own.forEach(this::addFake);
-    own.forEach(this::addHeapCalls);
+    own.forEach(helpers::addFake);
+    own.forEach(helpers::addHeapCalls);
     Set<String> seen = new HashSet<>();
     return new CppInterface(
         calls.stream()
@@ -194,6 +205,15 @@ public final class InterfaceReader {
       return;
     } else if (!CppNames.isPublic(cursor) || !isInPublicHeader(cursor)) {
       return;
+    }
+    if (Cursors.isFunction(node.kind())
+        && clang_isCursorDefinition(cursor) != 0
+        && clang_Cursor_isFunctionInlined(cursor) == 0
+        && clang_getCursorLinkage(cursor) == CXLinkage_External
+        && clang_getCursorSemanticParent(cursor).kind() != CXCursor_ClassTemplate
+        && clang_getCursorSemanticParent(cursor).kind()
+            != CXCursor_ClassTemplatePartialSpecialization) {
+      definers.add(ProjectFiles.real(Path.of(unit.fileLocation(node.location()).file())));
     }
     switch (node.kind()) {
       case CXCursor_FunctionDecl, CXCursor_FunctionTemplate -> {
@@ -247,8 +267,10 @@ public final class InterfaceReader {
     // A template without methods is a trait, for which numbers may be no valid arguments.
     List<CXType> usual =
         Stream.of("<int>", "<int, int>")
-            .filter(_ -> template.children().stream().anyMatch(it -> it.kind() == CXCursor_CXXMethod))
-            .flatMap(it -> probes.type(name + it).stream()).toList();
+            .filter(
+                _ -> template.children().stream().anyMatch(it -> it.kind() == CXCursor_CXXMethod))
+            .flatMap(it -> probes.type(name + it).stream())
+            .toList();
     return used.isEmpty() ? usual.stream().limit(1).toList() : used;
   }
 
@@ -276,8 +298,7 @@ public final class InterfaceReader {
   private void addClass(CXType type) {
     String name = ValueReader.spelled(type);
     List<CXCursor> all = members.functions(type);
-    List<CXType> bases =
-        members.lineage(type).skip(1).filter(CppTypes::isSpellable).toList();
+    List<CXType> bases = members.lineage(type).skip(1).filter(CppTypes::isSpellable).toList();
     bases.forEach(this::meet);
     classes.put(
         name,
@@ -316,107 +337,9 @@ public final class InterfaceReader {
               new Value("", ValueReader.text("").type(), Passing.PLAIN, "const char *"),
               values.object(Call.RECEIVER, type, Passing.REFERENCE, true)));
     }
-    unit.fields(type).stream().filter(ValueReader::isOpen).forEach(it -> addField(type, it));
-  }
-
-  /** The search checks the members that are numbers without a call. */
-  private void addField(CXType owner, CXCursor field) {
-    CXType type = CppTypes.of(field);
-    String name = CppNames.qualified(field);
-    String form = "$0." + Cursors.name(field);
-    Value value = values.result(type);
-    if (value.type() instanceof CType.Pointer) {
-      calls.add(
-          Call.helper(
-              name,
-              form,
-              value.passing() == Passing.COPY
-                  ? values.object("", type, Passing.REFERENCE, true)
-                  : value,
-              values.object(Call.RECEIVER, owner, Passing.REFERENCE, true)));
-    }
-    if (!CTypeReader.constant(type) && !CppTypes.isReference(type)) {
-      values
-          .parameter("value", type)
-          .ifPresent(
-              it ->
-                  calls.add(
-                      Call.helper(
-                          name,
-                          form + " = $1",
-                          Value.NOTHING,
-                          values.object(Call.RECEIVER, owner, Passing.REFERENCE, false),
-                          it)));
-    }
-  }
-
-  private boolean isKindOf(String type, String base) {
-    return type.equals(base)
-        || (classes.containsKey(type) && classes.get(type).bases().contains(base));
-  }
-
-  private Stream<Value> arguments() {
-    return calls.stream().flatMap(it -> it.parameters().stream().skip(it.isMethod() ? 1 : 0));
-  }
-
-  /** An interface that callers implement has no real subclass. */
-  private void addFake(CXType type) {
-    String base = ValueReader.spelled(type);
-    String name = "Fake" + Cursors.name(clang_getTypeDeclaration(type));
-    if (!members.isAbstract(type)
-        || classes.containsKey(name)
-        || arguments().noneMatch(it -> it.objectClass().equals(Optional.of(base)))
-        || calls.stream()
-            .map(Call::result)
-            .anyMatch(it -> it.passing() == Passing.CONSTRUCTION && isKindOf(it.spelling(), base))) {
-      return;
-    }
-    FakeText.subclass(name, base, members.pureMethods(type), values)
-        .ifPresent(
-            text -> {
-              Value made = values.object("", name, Passing.CONSTRUCTION, false);
-              List<String> bases = members.lineage(type).map(ValueReader::spelled).toList();
-              classes.put(name, new Type(values.record(name), bases, true, "", Set.of(), text));
-              calls.add(Call.helper(name, "", made));
-              calls.add(
-                  Call.helper(name, "($0)", made, ValueReader.number("answer", CType.Int.INT)));
-            });
-  }
-
-  /** A function that takes a pointer may delete it, and one that gives a pointer may not. */
-  private void addHeapCalls(CXType type) {
-    String name = ValueReader.spelled(type);
-    Predicate<Value> isOwnable = it -> it.passing() == Passing.POINTER && !it.isConstant();
-    Value pointer = values.object("", type, Passing.POINTER, false);
-    if (arguments().filter(isOwnable).anyMatch(it -> isKindOf(name, it.spelling()))) {
-      List.copyOf(calls).stream()
-          .filter(it -> it.result().passing() == Passing.CONSTRUCTION)
-          .filter(it -> it.result().spelling().equals(name))
-          .forEach(
-              it ->
-                  calls.add(
-                      new Call(
-                          it.name(),
-                          Kind.HELPER,
-                          "new " + name + it.form(),
-                          it.parameters(),
-                          pointer,
-                          it.overloaded(),
-                          false)));
-    }
-    if (members.isDestructible(type)
-        && clang_Type_getSizeOf(type) > 0
-        && calls.stream().anyMatch(it -> it.result().equals(pointer))) {
-      calls.add(
-          new Call(
-              "delete",
-              Kind.RELEASE,
-              "delete $0",
-              List.of(pointer.named("object")),
-              Value.NOTHING,
-              false,
-              false));
-    }
+    unit.fields(type).stream()
+        .filter(ValueReader::isOpen)
+        .forEach(it -> helpers.addField(type, it));
   }
 
   private static boolean isException(CXType type) {

@@ -105,7 +105,11 @@ final class TemplateProbes {
                     .collect(
                         Collectors.joining(
                             "",
-                            "struct % : " + type + " { using Base = " + type + "; using Base::Base;",
+                            "struct % : "
+                                + type
+                                + " { using Base = "
+                                + type
+                                + "; using Base::Base;",
                             " };")))
         .map(AstNode::children)
         .orElse(List.of());

@@ -90,7 +90,8 @@ final class ValueReader {
       if (type.kind() == CXType_Record
           && !Cursors.inSystemHeader(type)
           && clang_Type_getSizeOf(type) > 0) {
-        record.complete(clang_Type_getSizeOf(type), (int) clang_Type_getAlignOf(type), fields(type));
+        record.complete(
+            clang_Type_getSizeOf(type), (int) clang_Type_getAlignOf(type), fields(type));
       }
     }
     return object(name, spelled(type), passing, constant);
@@ -124,7 +125,10 @@ final class ValueReader {
     if (type.kind() == CXType_Record || type.kind() == CXType_Pointer) {
       return Optional.empty();
     }
-    CType read = type.kind() == CXType_Enum || type.kind() < CXType_Pointer ? plain.read(clang_getUnqualifiedType(type)) : new CType.Void();
+    CType read =
+        type.kind() == CXType_Enum || type.kind() < CXType_Pointer
+            ? plain.read(clang_getUnqualifiedType(type))
+            : new CType.Void();
     if (read instanceof CType.Enumeration it) {
       String name = spelled(type);
       List<CType.EnumConstant> all =

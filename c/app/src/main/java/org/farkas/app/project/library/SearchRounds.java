@@ -1,0 +1,93 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.Budget;
+import org.farkas.library.engine.LibrarySearch;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.testcase.scenario.Scenario;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The searches for the new tests of a library.
+ *
+ * @param open removes the slots that the suite covers from a set
+ * @param add tries the tests of a search, and adds them to the suite
+ * @param added the tests that it has added so far
+ */
+@NullMarked
+record SearchRounds(
+    OpenLibrary library,
+    LibrarySeeds seeds,
+    UnaryOperator<BitSet> open,
+    Consumer<LibrarySearch.Result> add,
+    Collection<LibraryTest> added) {
+  /**
+   * What the searches leave.
+   *
+   * @param unseen the functions whose effects the new tests do not show well
+   * @param blockingType the most needed type that no test can build; may be empty
+   */
+  record Result(List<String> unseen, String blockingType) {}
+
+  /**
+   * If the search stalls before a constructor, it goes on with the arguments that a solver finds.
+   */
+  Result run(BitSet wanted, Stream<Scenario> stored, Predicate<String> needsTest, long millis)
+      throws IOException {
+    Budget time = library.context.time(millis);
+    LibraryMutants mutants = LibraryMutants.build(library, needsTest, millis);
+    // The time for the mutants' build is a part of the search's.
+    long left = Math.max(millis / 2, time.remainingMillis());
+    Path engine = library.engine();
+    LibrarySearch.Result found =
+        LibrarySearch.run(
+            engine,
+            library.api(),
+            seeds.request(open.apply(wanted), mutants.unreached(), needsTest, stored, left));
+    add.accept(found);
+    mutants.take(found);
+    List<String> unseen = found.unseen().stream().filter(needsTest).sorted().toList();
+    Set<String> builders = found.builders();
+    ToIntFunction<String> openSlots = name -> open.apply(seeds.slotsOf(name::equals)).cardinality();
+    List<Scenario> solved =
+        !(library instanceof CLibrary ofC)
+            ? List.of()
+            : new ConstructorSolver(ofC)
+                .solve(
+                    name ->
+                        needsTest.test(name)
+                            && (!builders.contains(name)
+                                || 4 * openSlots.applyAsInt(name)
+                                    > seeds.slotsOf(name::equals).cardinality()),
+                    time.slice(open.apply(wanted).isEmpty() ? 0 : time.remainingMillis() / 3));
+    if (!solved.isEmpty()) {
+      Set<String> tested = added.stream().map(LibraryTest::function).collect(Collectors.toSet());
+      found =
+          LibrarySearch.run(
+              engine,
+              library.api(),
+              seeds.request(
+                  wanted,
+                  mutants.unreached(),
+                  needsTest.and(it -> !tested.contains(it)),
+                  Stream.concat(solved.stream(), added.stream().map(LibraryTest::scenario)),
+                  time.remainingMillis()));
+      add.accept(found);
+      mutants.take(found);
+    }
+    return new Result(
+        Stream.concat(unseen.stream(), mutants.weaklyTested().stream()).distinct().toList(),
+        library.api().mostNeeded(found.unmade(), openSlots).orElse(""));
+  }
+}

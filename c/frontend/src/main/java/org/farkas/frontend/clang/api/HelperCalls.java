@@ -1,0 +1,130 @@
+package org.farkas.frontend.clang.api;
+
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.api.CppInterface.Call;
+import org.farkas.frontend.clang.api.CppInterface.Kind;
+import org.farkas.frontend.clang.api.CppInterface.Passing;
+import org.farkas.frontend.clang.api.CppInterface.Type;
+import org.farkas.frontend.clang.api.CppInterface.Value;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
+/** The steps that call no function of the library: members, fakes, new and delete. */
+@NullMarked
+record HelperCalls(
+    ValueReader values, ClassReader members, List<Call> calls, Map<String, Type> classes) {
+  /** The search checks the members that are numbers without a call. */
+  void addField(CXType owner, CXCursor field) {
+    CXType type = CppTypes.of(field);
+    String name = CppNames.qualified(field);
+    String form = "$0." + Cursors.name(field);
+    Value value = values.result(type);
+    if (value.type() instanceof CType.Pointer) {
+      calls.add(
+          Call.helper(
+              name,
+              form,
+              value.passing() == Passing.COPY
+                  ? values.object("", type, Passing.REFERENCE, true)
+                  : value,
+              values.object(Call.RECEIVER, owner, Passing.REFERENCE, true)));
+    }
+    if (!CTypeReader.constant(type) && !CppTypes.isReference(type)) {
+      values
+          .parameter("value", type)
+          .ifPresent(
+              it ->
+                  calls.add(
+                      Call.helper(
+                          name,
+                          form + " = $1",
+                          Value.NOTHING,
+                          values.object(Call.RECEIVER, owner, Passing.REFERENCE, false),
+                          it)));
+    }
+  }
+
+  private boolean isKindOf(String type, String base) {
+    return type.equals(base)
+        || Stream.ofNullable(classes.get(type)).anyMatch(it -> it.bases().contains(base));
+  }
+
+  private Stream<Value> arguments() {
+    return calls.stream().flatMap(it -> it.parameters().stream().skip(it.isMethod() ? 1 : 0));
+  }
+
+  /** An interface that callers implement has no real subclass. */
+  void addFake(CXType type) {
+    String base = ValueReader.spelled(type);
+    String name = "Fake" + Cursors.name(clang_getTypeDeclaration(type));
+    if (!members.isAbstract(type)
+        || classes.containsKey(name)
+        || arguments().noneMatch(it -> it.objectClass().equals(Optional.of(base)))
+        || calls.stream()
+            .map(Call::result)
+            .anyMatch(
+                it -> it.passing() == Passing.CONSTRUCTION && isKindOf(it.spelling(), base))) {
+      return;
+    }
+    FakeText.subclass(name, base, members.pureMethods(type), values)
+        .ifPresent(
+            text -> {
+              Value made = values.object("", name, Passing.CONSTRUCTION, false);
+              List<String> bases = members.lineage(type).map(ValueReader::spelled).toList();
+              classes.put(name, new Type(values.record(name), bases, true, "", Set.of(), text));
+              calls.add(Call.helper(name, "", made));
+              calls.add(
+                  Call.helper(name, "($0)", made, ValueReader.number("answer", CType.Int.INT)));
+            });
+  }
+
+  /** A function that takes a pointer may delete it, and one that gives a pointer may not. */
+  void addHeapCalls(CXType type) {
+    String name = ValueReader.spelled(type);
+    Predicate<Value> isOwnable = it -> it.passing() == Passing.POINTER && !it.isConstant();
+    Value pointer = values.object("", type, Passing.POINTER, false);
+    if (arguments().filter(isOwnable).anyMatch(it -> isKindOf(name, it.spelling()))) {
+      List.copyOf(calls).stream()
+          .filter(it -> it.result().passing() == Passing.CONSTRUCTION)
+          .filter(it -> it.result().spelling().equals(name))
+          .forEach(
+              it ->
+                  calls.add(
+                      new Call(
+                          it.name(),
+                          Kind.HELPER,
+                          "new " + name + it.form(),
+                          it.parameters(),
+                          pointer,
+                          it.overloaded(),
+                          false)));
+    }
+    if (members.isDestructible(type)
+        && clang_Type_getSizeOf(type) > 0
+        && calls.stream().anyMatch(it -> it.result().equals(pointer))) {
+      calls.add(
+          new Call(
+              "delete",
+              Kind.RELEASE,
+              "delete $0",
+              List.of(pointer.named("object")),
+              Value.NOTHING,
+              false,
+              false));
+    }
+  }
+}
