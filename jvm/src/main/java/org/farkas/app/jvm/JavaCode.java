@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import org.farkas.app.jvm.builds.BuildTool;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.builds.ModuleFolder;
+import org.farkas.app.jvm.existing.ModuleTests;
 import org.farkas.app.jvm.install.JUnitSetup;
 import org.farkas.base.Activity;
 import org.farkas.base.ContentHash;
@@ -23,11 +25,16 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.generate.TestSeeds;
+import org.farkas.jvm.pool.ObjectPool;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Jdk;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.run.TestSettings;
 import org.farkas.jvm.run.WarmTools;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.schedule.OptionalStep;
+import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.ClassNode;
 
@@ -57,6 +64,8 @@ final class JavaCode implements AutoCloseable {
   final WarmTools tools = new WarmTools();
 
   private final JavaInput input;
+  private final ModuleTests tests = new ModuleTests();
+  private final Map<ClassPath, ObjectPool> pools = new ConcurrentHashMap<>();
 
   private final ScratchFolder scratch = ScratchFolder.create();
   private final List<ClassPath> classPaths = new ArrayList<>();
@@ -204,6 +213,24 @@ final class JavaCode implements AutoCloseable {
 
   Optional<BuiltModule> moduleOf(Entry entry) {
     return Optional.ofNullable(modules.get(entry.classPath()));
+  }
+
+  /** The objects that the classes of a module share. */
+  ObjectPool poolOf(ClassPath classPath) {
+    return pools.computeIfAbsent(classPath, _ -> new ObjectPool());
+  }
+
+  /** What the project's own tests show of a class; nothing for code without a build. */
+  TestSeeds seedsOf(Catalog catalog, Progress progress) {
+    ClassPath classPath = catalog.unit().classPath();
+    return Optional.ofNullable(modules.get(classPath))
+        .flatMap(
+            module ->
+                OptionalStep.get(
+                    "reading the existing tests",
+                    progress,
+                    () -> TestSeeds.of(catalog, tests.codeOf(module, classPath))))
+        .orElse(TestSeeds.NONE);
   }
 
   Path scratch() {

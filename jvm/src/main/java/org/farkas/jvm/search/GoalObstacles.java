@@ -19,6 +19,7 @@ import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Visibility;
 import org.farkas.model.OpenReason;
 import org.jspecify.annotations.NullMarked;
 
@@ -102,6 +103,25 @@ public final class GoalObstacles {
   /** Whether a run has covered a goal, or has reached its condition. */
   boolean isApproached(int goal) {
     return compared.get(goal) || covered.get(goal);
+  }
+
+  /**
+   * The project's types that the calls for a goal take, and of which no run has had a real object.
+   * If the receiver is missing, so are the types that its constructors take.
+   */
+  Stream<Class<?>> missingTypes(int goal) {
+    return catalog.entryPoints().nearest(goals.method(goal)).stream()
+        .flatMap(
+            entry ->
+                Stream.concat(
+                    Stream.of(entry),
+                    entry.hasReceiver() && !isInstantiated(entry.owner())
+                        ? catalog.meansOf(entry.owner()).stream()
+                        : Stream.empty()))
+        .flatMap(it -> it.parameters().stream())
+        .distinct()
+        .filter(it -> !it.isArray() && !Visibility.isJdk(it) && !catalog.isOfLibrary(it))
+        .filter(it -> !isInstantiated(it) && !catalog.collaborators().includes(it));
   }
 
   /** Why a unit has no test at all. */

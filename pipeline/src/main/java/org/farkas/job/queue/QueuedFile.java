@@ -2,6 +2,7 @@ package org.farkas.job.queue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -143,7 +144,8 @@ public final class QueuedFile {
     mayWait = true;
   }
 
-  boolean mayWait() {
+  /** Whether it may be left to a later run. */
+  public boolean mayWait() {
     return mayWait;
   }
 
@@ -159,11 +161,6 @@ public final class QueuedFile {
     return queue.hasDeadline()
         ? Optional.of(whole().slice(Math.max(LEAST_DETAIL_MILLIS, spareMillis() / 50)))
         : Optional.empty();
-  }
-
-  /** So long, or longer while the run has much time to spare; unlimited without a deadline. */
-  public Budget forChecks(long millis) {
-    return queue.hasDeadline() ? whole().slice(Math.max(millis, spareMillis() / 20)) : whole();
   }
 
   private Optional<Budget> limit(Rank rank) {
@@ -200,19 +197,24 @@ public final class QueuedFile {
         : Integer.MAX_VALUE;
   }
 
-  /** Its part of a total budget, for a file that is searched once and on one processor. */
-  public long shareMillis() {
-    queue.allow(this, 0);
-    long fair = Math.min(queue.searchShare(this), spareMillis());
-    long share = Math.max(queue.leastShare(this), fair);
-    return queue.hasDeadline()
-        ? queue.overbooking.grant(this, share, spareMillis() / 2, whole().nowMillis())
-        : share;
+  /** Its part of a total budget by weight, whatever time is left; empty without a total budget. */
+  public OptionalLong shareMillis() {
+    return queue.isLimited() ? OptionalLong.of(queue.shareMillis(this)) : OptionalLong.empty();
   }
 
-  /** Whether earlier files have overrun so much that this one gets only its least share. */
-  public boolean isBehind() {
-    return queue.hasDeadline() && queue.searchShare(this) < queue.leastShare(this);
+  /** The part of their expected time that deliveries can have before a deadline, at most 1. */
+  public double deliveryRatio() {
+    return queue.hasDeadline() ? Math.min(1, account.deliveryRatio()) : 1;
+  }
+
+  /**
+   * Keeps real time for work on its suite after all files are closed. The estimate is corrected by
+   * the times of deliveries.
+   */
+  public void reserveAfterwards(long estimatedMillis) {
+    if (queue.hasDeadline()) {
+      account.reserveAfterwards(this, estimatedMillis);
+    }
   }
 
   /** The processor time that its sweeps may plan with. */
@@ -284,8 +286,17 @@ public final class QueuedFile {
 
   /** Writes and tries the suite, which uses up the time that is reserved for that. */
   public <T> T deliver(Supplier<T> work) {
+    return deliver(Rank.DELIVERY, work);
+  }
+
+  /** The same before any further pass, so that the other files learn what a delivery costs. */
+  public <T> T deliverNow(Supplier<T> work) {
+    return deliver(Rank.SWEEP, work);
+  }
+
+  private <T> T deliver(Rank rank, Supplier<T> work) {
     return call(
-        Rank.DELIVERY,
+        rank,
         () -> {
           account.startDelivery(this);
           return measured(load.deliveryMillis(), work);

@@ -1,0 +1,209 @@
+package org.farkas.app.jvm.queue;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.farkas.base.Activity;
+import org.farkas.base.Budget;
+import org.farkas.criteria.Target;
+import org.farkas.evolve.Evaluation;
+import org.farkas.job.queue.FileLoad;
+import org.farkas.job.queue.QueuedFile;
+import org.farkas.job.queue.SearchPasses;
+import org.farkas.jvm.search.Candidate;
+import org.farkas.jvm.search.ClassSearch;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The search of a class as a unit of the project's queue. Between its time slices it leaves its JVM
+ * to other classes. Another strategy than the default gets one pass, so that its results are its
+ * own.
+ */
+@NullMarked
+public final class QueuedSearch implements SearchPasses.Unit {
+  /** The estimate for observing, compiling and trying a suite in warm JVMs. */
+  public static final long SUITE_MILLIS = 500;
+
+  private static final long SUITE_MILLIS_PER_TEST = 25;
+
+  /** The estimate for each later run of a suite with all others, in real time. */
+  private static final long RERUN_MILLIS = 30, RERUN_MILLIS_PER_TEST = 3;
+
+  /** The steps of {@link SuiteTimes} get this part of the class's share of a total budget. */
+  private static final double POLISHING_SHARE = 0.2;
+
+  /** But they get between so much for each test, and for a few more. */
+  private static final long LEAST_MILLIS_PER_TEST = 25, MOST_MILLIS_PER_TEST = 400;
+
+  private static final int MORE_TESTS = 8;
+
+  private final OpenSearch open;
+  private final QueuedFile file;
+  private final Plan plan;
+  private final Consumer<Boolean> running;
+  private Optional<Map<Integer, Evaluation<Candidate>>> result = Optional.empty();
+  private volatile List<Target> wanted = List.of();
+  private volatile Set<Target> waiting = Set.of();
+  private volatile long usedMillis;
+  private volatile int slices;
+
+  /**
+   * What a class is to get.
+   *
+   * @param goals by target, the number of its goal
+   * @param budgetMillis its search time if there is no total budget
+   * @param fixed whether the user has given that time
+   * @param keepsJvm whether no other class could use its JVM
+   * @param reruns how often its suite runs again after all classes are delivered
+   */
+  public record Plan(
+      SequencedMap<Target, Integer> goals,
+      long budgetMillis,
+      boolean fixed,
+      boolean keepsJvm,
+      int reruns) {}
+
+  /** Starts the search. {@code running} is told when a slice begins and ends. */
+  public QueuedSearch(OpenSearch open, QueuedFile file, Plan plan, Consumer<Boolean> running) {
+    this.open = open;
+    this.file = file;
+    this.plan = plan;
+    this.running = running;
+    if (open.strategy().isDefault()) {
+      open.search().start(open.strategy(), open.seeds());
+    }
+    update();
+  }
+
+  public OpenSearch open() {
+    return open;
+  }
+
+  @Override
+  public List<Target> wanted() {
+    return wanted;
+  }
+
+  @Override
+  public boolean isCoveredByOthers(Target target) {
+    return false;
+  }
+
+  @Override
+  public boolean waitsForOthers(Target target) {
+    return waiting.contains(target);
+  }
+
+  /** Evolution often needs long for its next target, and gives up by itself. */
+  @Override
+  public boolean isPatient() {
+    return file.shareMillis().isPresent() || 2 * usedMillis < plan.budgetMillis();
+  }
+
+  @Override
+  public boolean untried() {
+    return slices == 0 && open.strategy().isDefault() && !wanted.isEmpty();
+  }
+
+  @Override
+  public int passes() {
+    return Math.max(0, slices - 1);
+  }
+
+  @Override
+  public OptionalLong fixedMillis() {
+    return plan.fixed() || !open.strategy().isDefault()
+        ? OptionalLong.of(Math.max(1, plan.budgetMillis() - usedMillis))
+        : OptionalLong.empty();
+  }
+
+  @Override
+  public void sweep(Budget budget) {
+    slice(budget, /* seeksTypes= */ slices > 0);
+  }
+
+  @Override
+  public void search(Budget budget, int workers) {
+    slice(budget, /* seeksTypes= */ true);
+  }
+
+  private void slice(Budget budget, boolean seeksTypes) {
+    running.accept(true);
+    long startMillis = budget.nowMillis();
+    try (var _ = Activity.SEARCH.start()) {
+      open.jvm().reopen();
+      if (open.strategy().isDefault()) {
+        open.search().resume(budget, seeksTypes);
+      } else {
+        result = Optional.of(open.run(budget));
+      }
+    }
+    usedMillis += budget.nowMillis() - startMillis;
+    slices++;
+    update();
+    if (!wanted.isEmpty() && !plan.keepsJvm()) {
+      open.jvm().close();
+    }
+    running.accept(false);
+  }
+
+  private void update() {
+    ClassSearch search = open.search();
+    BitSet left = search.openTargets();
+    boolean done = open.strategy().isDefault() ? search.isDone() : result.isPresent();
+    wanted = plan.goals().keySet().stream().filter(it -> !done && left.get(goal(it))).toList();
+    waiting =
+        wanted.stream()
+            .filter(it -> slices > 0 && search.waitsForType(goal(it)))
+            .collect(Collectors.toSet());
+    int targets = plan.goals().size();
+    file.report(
+        new FileLoad(
+            targets,
+            Math.max(0, targets - left.cardinality()),
+            0,
+            SUITE_MILLIS + SUITE_MILLIS_PER_TEST * search.tests() + polishingMillis() / 2));
+    file.reserveAfterwards(plan.reruns() * (RERUN_MILLIS + RERUN_MILLIS_PER_TEST * search.tests()));
+  }
+
+  private int goal(Target target) {
+    return Objects.requireNonNull(plan.goals().get(target));
+  }
+
+  private long polishingMillis() {
+    long tests = MORE_TESTS + (long) open.search().tests();
+    return Math.clamp(
+        (long) (POLISHING_SHARE * (double) file.shareMillis().orElse(0)),
+        LEAST_MILLIS_PER_TEST * tests,
+        MOST_MILLIS_PER_TEST * tests);
+  }
+
+  /**
+   * The limits of the next steps. They shrink if the deliveries would overrun a total budget.
+   *
+   * @param deliveryMillis what the trials of a class usually take in new JVMs
+   */
+  public SuiteTimes times(long deliveryMillis) {
+    double ratio = file.deliveryRatio();
+    return file.shareMillis().isPresent()
+        ? SuiteTimes.within((long) (Math.max(0.2, ratio * ratio) * (double) polishingMillis()))
+        : SuiteTimes.of(plan.budgetMillis(), usedMillis, deliveryMillis);
+  }
+
+  /** Ends the search, and returns its tests by goal. */
+  public Map<Integer, Evaluation<Candidate>> finish(Budget budget) {
+    open.jvm().reopen();
+    try (var _ = Activity.SEARCH.start()) {
+      return open.strategy().isDefault()
+          ? open.search().finish(budget)
+          : result.orElseGet(() -> open.run(budget));
+    }
+  }
+}
