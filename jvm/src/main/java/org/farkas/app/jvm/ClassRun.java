@@ -176,7 +176,7 @@ final class ClassRun {
       new SearchPasses(time).run(attempt.search.stream().toList(), List.of());
       return attempt.search.filter(it -> !it.wanted().isEmpty()).isEmpty()
           ? time.deliverNow(attempt::deliver)
-          : time.deliver(attempt::deliver);
+          : time.deliverAfter(attempt.search.orElseThrow()::useSavedTime, attempt::deliver);
     }
   }
 

@@ -203,7 +203,12 @@ public final class ClassSearch {
     chains.ifPresent(fitness::guideBy);
     Variation<Candidate> variation =
         new SequenceVariation(
-            goals, new Mutator(catalog, choices), failed, fitness.obstacles(), chains, random);
+            goals,
+            new Mutator(catalog, choices).settingUp(strategy.isDefault()),
+            failed,
+            fitness.obstacles(),
+            chains,
+            random);
     int patience = strategy.usesJtExpert() ? OFFSPRING_UNTIL_STALLED : 0;
     HybridVariation hybrid =
         new HybridVariation(variation, strategy.hybrid(), patience, models, choices, budget);

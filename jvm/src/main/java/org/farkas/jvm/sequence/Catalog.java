@@ -50,6 +50,7 @@ public final class Catalog {
   private final Collaborators collaborators;
   private final Settables settables;
   private final ClassMocks classMocks;
+  private final Singletons singletons;
   private final Map<MethodFacts, Usage> usages = new HashMap<>();
   private final Map<Class<?>, List<Operation>> means = new HashMap<>();
   private final Map<Operation, Boolean> deprecated = new HashMap<>();
@@ -79,6 +80,11 @@ public final class Catalog {
     this.collaborators = new Collaborators(this, classes);
     this.settables = new Settables(this, classes);
     this.classMocks = new ClassMocks(this, classes);
+    this.singletons = new Singletons(this, classes);
+  }
+
+  public Singletons singletons() {
+    return singletons;
   }
 
   public ClassMocks classMocks() {

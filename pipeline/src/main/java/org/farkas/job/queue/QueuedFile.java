@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
@@ -286,21 +287,36 @@ public final class QueuedFile {
 
   /** Writes and tries the suite, which uses up the time that is reserved for that. */
   public <T> T deliver(Supplier<T> work) {
-    return deliver(Rank.DELIVERY, work);
+    return call(Rank.DELIVERY, () -> delivery(work));
   }
 
   /** The same before any further pass, so that the other files learn what a delivery costs. */
   public <T> T deliverNow(Supplier<T> work) {
-    return deliver(Rank.SWEEP, work);
+    return call(Rank.SWEEP, () -> delivery(work));
   }
 
-  private <T> T deliver(Rank rank, Supplier<T> work) {
-    return call(
-        rank,
+  /**
+   * The same after a last search. Files with few open targets go first, so that the time which
+   * their deliveries save goes to the others.
+   *
+   * @param search gets the file's part of that time, which may be 0
+   */
+  public <T> T deliverAfter(LongConsumer search, Supplier<T> work) {
+    return queue.processors.call(
+        queue.effective(Rank.DELIVERY),
+        1.0 / (1 + load.open()),
         () -> {
-          account.startDelivery(this);
-          return measured(load.deliveryMillis(), work);
+          search.accept(
+              queue.hasDeadline()
+                  ? Math.min(account.savedMillis(load), Math.max(0, spareMillis()))
+                  : 0);
+          return limited(Rank.DELIVERY, () -> delivery(work));
         });
+  }
+
+  private <T> T delivery(Supplier<T> work) {
+    account.startDelivery(this);
+    return measured(load.deliveryMillis(), work);
   }
 
   /** Delivers a few tests in advance if a deadline leaves time. That shows what deliveries cost. */

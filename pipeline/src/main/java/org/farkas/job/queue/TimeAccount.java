@@ -88,6 +88,12 @@ final class TimeAccount {
         / (double) Math.max(1, deliveries().sum());
   }
 
+  /** A file's part, by its open targets, of the processor time that deliveries will not need. */
+  synchronized long savedMillis(FileLoad own) {
+    long open = loads.values().stream().mapToLong(FileLoad::open).sum();
+    return Math.max(0, untilDeliveryMillis()) * processors * own.open() / Math.max(1, open);
+  }
+
   private LongStream deliveries() {
     long now = clock.nowMillis();
     return loads.entrySet().stream()

@@ -43,6 +43,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
   private static final long LEAST_MILLIS_PER_TEST = 25, MOST_MILLIS_PER_TEST = 400;
 
   private static final int MORE_TESTS = 8;
+  private static final long LEAST_SLICE_MILLIS = 100;
 
   private final OpenSearch open;
   private final QueuedFile file;
@@ -126,15 +127,22 @@ public final class QueuedSearch implements SearchPasses.Unit {
 
   @Override
   public void sweep(Budget budget) {
-    slice(budget, /* seeksTypes= */ slices > 0);
+    slice(budget, /* seeksTypes= */ slices > 0, /* last= */ false);
   }
 
   @Override
   public void search(Budget budget, int workers) {
-    slice(budget, /* seeksTypes= */ true);
+    slice(budget, /* seeksTypes= */ true, /* last= */ false);
   }
 
-  private void slice(Budget budget, boolean seeksTypes) {
+  /** Searches once more, if the time is worth loading its classes again. */
+  public void useSavedTime(long millis) {
+    if (millis >= LEAST_SLICE_MILLIS && fixedMillis().isEmpty()) {
+      slice(file.budget(millis), /* seeksTypes= */ true, /* last= */ true);
+    }
+  }
+
+  private void slice(Budget budget, boolean seeksTypes, boolean last) {
     running.accept(true);
     long startMillis = budget.nowMillis();
     try (var _ = Activity.SEARCH.start()) {
@@ -148,7 +156,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
     usedMillis += budget.nowMillis() - startMillis;
     slices++;
     update();
-    if (!wanted.isEmpty() && !plan.keepsJvm()) {
+    if (!last && !wanted.isEmpty() && !plan.keepsJvm()) {
       open.jvm().close();
     }
     running.accept(false);
