@@ -2,7 +2,6 @@ package org.farkas.app.jvm;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
@@ -29,7 +28,6 @@ import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.queue.ProjectQueue;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.job.queue.Rank;
-import org.farkas.job.queue.SearchPasses;
 import org.farkas.jvm.classes.ClassModel;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.trial.Suite;
@@ -149,7 +147,7 @@ final class ClassRun {
    */
   Project.Done run(
       Supplier<OpenClass> subject, String fingerprint, boolean sameCode, QueuedFile time) {
-    if (time.mayWait() && entry.weight() == 1) {
+    if (time.mayWait() && entry.weight() == 1 && project.totalMillis().isPresent()) {
       // It gains no branch, so it gets a small part of the time, and then what the searches leave.
       time.swept();
       Supplier<Project.Done> work =
@@ -163,20 +161,23 @@ final class ClassRun {
               () ->
                   time.call(
                       Rank.POLISHING,
-                      () ->
-                          Deadline.within(
-                              time.untilDeliveries(),
-                              () -> {
-                                Deadline.check();
-                                return work.get();
-                              })));
+                      () -> {
+                        if (time.isOverdue()) {
+                          throw new Deadline.Passed();
+                        }
+                        return work.get();
+                      }));
     }
     try (Attempt attempt =
         time.call(Rank.SWEEP, () -> new Attempt(subject.get(), fingerprint, sameCode, time))) {
-      new SearchPasses(time).run(attempt.search.stream().toList(), List.of());
-      return attempt.search.filter(it -> !it.wanted().isEmpty()).isEmpty()
-          ? time.deliverNow(attempt::deliver)
-          : time.deliverAfter(attempt.search.orElseThrow()::useSavedTime, attempt::deliver);
+      return attempt
+          .search
+          .map(it -> it.runAndDeliver(attempt::deliver))
+          .orElseGet(
+              () -> {
+                time.swept();
+                return time.call(Rank.SWEEP, attempt::deliver);
+              });
     }
   }
 
@@ -278,6 +279,8 @@ final class ClassRun {
             searched.open(user.warningOfFailures(entry.name(), Progress.NONE)),
             time,
             new QueuedSearch.Plan(
+                entry.name(),
+                code.startsOf(entry, project.cores()),
                 goals,
                 options.hasFixedBudget() && time.shareMillis().isPresent()
                     ? options.work().budgetMillis()

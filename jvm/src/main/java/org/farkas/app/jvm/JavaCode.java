@@ -19,6 +19,7 @@ import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.builds.ModuleFolder;
 import org.farkas.app.jvm.existing.ModuleTests;
 import org.farkas.app.jvm.install.JUnitSetup;
+import org.farkas.app.jvm.queue.ColdStarts;
 import org.farkas.base.Activity;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
@@ -64,6 +65,7 @@ final class JavaCode implements AutoCloseable {
   final WarmTools tools = new WarmTools();
 
   private final JavaInput input;
+  private final Map<ClassPath, ColdStarts> starts = new ConcurrentHashMap<>();
   private final ModuleTests tests = new ModuleTests();
   private final Map<ClassPath, ObjectPool> pools = new ConcurrentHashMap<>();
 
@@ -213,6 +215,11 @@ final class JavaCode implements AutoCloseable {
 
   Optional<BuiltModule> moduleOf(Entry entry) {
     return Optional.ofNullable(modules.get(entry.classPath()));
+  }
+
+  ColdStarts startsOf(Entry entry, int processors) {
+    return starts.computeIfAbsent(
+        entry.classPath(), it -> new ColdStarts(entry.platform().startMillis(it), processors));
   }
 
   /** The objects that the classes of a module share. */

@@ -157,7 +157,8 @@ public final class JavaJob {
             it ->
                 it.run(
                     delivered,
-                    FinalTrial.run(delivered, it::needsEffects, user, whole),
+                    FinalTrial.run(
+                        delivered, it::needsEffects, user, FinalTrial.budget(project, whole)),
                     List.of(),
                     whole));
     return outcome;

@@ -194,7 +194,7 @@ final class JavaProject implements Project {
             classes,
             each -> installation.filter(it -> it.needsEffects(each)).isPresent(),
             user,
-            whole);
+            FinalTrial.budget(project, whole));
     if (installation.isPresent()) {
       installation.get().run(classes, effects, orphanedTests(), whole);
     } else if (options.install()) {

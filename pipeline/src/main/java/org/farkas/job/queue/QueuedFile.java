@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
@@ -124,6 +123,11 @@ public final class QueuedFile {
   /** Whether the run will overrun its total budget noticeably, so that only delivery is left. */
   public boolean isLate() {
     return spareMillis() < -queue.toleranceMillis();
+  }
+
+  /** Whether the total budget has been overrun noticeably already. */
+  public boolean isOverdue() {
+    return queue.hasDeadline() && account.leftMillis() < -2 * queue.toleranceMillis();
   }
 
   /** Whether it could not be compiled, swept and delivered beside the open files. */
@@ -287,36 +291,34 @@ public final class QueuedFile {
 
   /** Writes and tries the suite, which uses up the time that is reserved for that. */
   public <T> T deliver(Supplier<T> work) {
-    return call(Rank.DELIVERY, () -> delivery(work));
+    return deliver(() -> {}, work);
+  }
+
+  /** The same with work that precedes it on its processor, and does not count as delivery. */
+  public <T> T deliver(Runnable before, Supplier<T> work) {
+    return deliver(Rank.DELIVERY, before, work);
   }
 
   /** The same before any further pass, so that the other files learn what a delivery costs. */
-  public <T> T deliverNow(Supplier<T> work) {
-    return call(Rank.SWEEP, () -> delivery(work));
+  public <T> T deliverNow(Runnable before, Supplier<T> work) {
+    return deliver(Rank.SWEEP, before, work);
   }
 
-  /**
-   * The same after a last search. Files with few open targets go first, so that the time which
-   * their deliveries save goes to the others.
-   *
-   * @param search gets the file's part of that time, which may be 0
-   */
-  public <T> T deliverAfter(LongConsumer search, Supplier<T> work) {
-    return queue.processors.call(
-        queue.effective(Rank.DELIVERY),
-        1.0 / (1 + load.open()),
+  private <T> T deliver(Rank rank, Runnable before, Supplier<T> work) {
+    return call(
+        rank,
         () -> {
-          search.accept(
-              queue.hasDeadline()
-                  ? Math.min(account.savedMillis(load), Math.max(0, spareMillis()))
-                  : 0);
-          return limited(Rank.DELIVERY, () -> delivery(work));
+          before.run();
+          account.startDelivery(this);
+          return measured(load.deliveryMillis(), work);
         });
   }
 
-  private <T> T delivery(Supplier<T> work) {
-    account.startDelivery(this);
-    return measured(load.deliveryMillis(), work);
+  /** Its part, by its open targets, of the time that deliveries will not need before a deadline. */
+  public long savedMillis() {
+    return queue.hasDeadline()
+        ? Math.min(account.savedMillis(load), Math.max(0, spareMillis()))
+        : 0;
   }
 
   /** Delivers a few tests in advance if a deadline leaves time. That shows what deliveries cost. */

@@ -9,9 +9,11 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.farkas.base.Activity;
 import org.farkas.base.Budget;
+import org.farkas.base.Deadline;
 import org.farkas.criteria.Target;
 import org.farkas.evolve.Evaluation;
 import org.farkas.job.queue.FileLoad;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class QueuedSearch implements SearchPasses.Unit {
   /** The estimate for observing, compiling and trying a suite in warm JVMs. */
-  public static final long SUITE_MILLIS = 500;
+  private static final long SUITE_MILLIS = 500;
 
   private static final long SUITE_MILLIS_PER_TEST = 25;
 
@@ -65,6 +67,8 @@ public final class QueuedSearch implements SearchPasses.Unit {
    * @param reruns how often its suite runs again after all classes are delivered
    */
   public record Plan(
+      String className,
+      ColdStarts starts,
       SequencedMap<Target, Integer> goals,
       long budgetMillis,
       boolean fixed,
@@ -135,13 +139,6 @@ public final class QueuedSearch implements SearchPasses.Unit {
     slice(budget, /* seeksTypes= */ true, /* last= */ false);
   }
 
-  /** Searches once more, if the time is worth loading its classes again. */
-  public void useSavedTime(long millis) {
-    if (millis >= LEAST_SLICE_MILLIS && fixedMillis().isEmpty()) {
-      slice(file.budget(millis), /* seeksTypes= */ true, /* last= */ true);
-    }
-  }
-
   private void slice(Budget budget, boolean seeksTypes, boolean last) {
     running.accept(true);
     long startMillis = budget.nowMillis();
@@ -171,14 +168,48 @@ public final class QueuedSearch implements SearchPasses.Unit {
         wanted.stream()
             .filter(it -> slices > 0 && search.waitsForType(goal(it)))
             .collect(Collectors.toSet());
+    report(plan.starts().reserveOf(plan.className()));
+    file.reserveAfterwards(
+        plan.starts().finalTrialOf(plan.className()) / 4
+            + plan.reruns() * (RERUN_MILLIS + RERUN_MILLIS_PER_TEST * search.tests()));
+  }
+
+  private void report(long startMillis) {
     int targets = plan.goals().size();
     file.report(
         new FileLoad(
             targets,
-            Math.max(0, targets - left.cardinality()),
+            Math.max(0, targets - open.search().openTargets().cardinality()),
             0,
-            SUITE_MILLIS + SUITE_MILLIS_PER_TEST * search.tests() + polishingMillis() / 2));
-    file.reserveAfterwards(plan.reruns() * (RERUN_MILLIS + RERUN_MILLIS_PER_TEST * search.tests()));
+            startMillis
+                + SUITE_MILLIS
+                + SUITE_MILLIS_PER_TEST * open.search().tests()
+                + polishingMillis() / 2));
+  }
+
+  /**
+   * Searches, and then delivers: at once if nothing is left to search for, else after all passes.
+   *
+   * @throws Deadline.Passed if the class is left to a later run, because no time is left for its
+   *     suite
+   */
+  public <T> T runAndDeliver(Supplier<T> delivery) {
+    new SearchPasses(file).run(List.of(this), List.of());
+    return wanted.isEmpty()
+        ? file.deliverNow(this::beforeDelivery, delivery)
+        : file.deliver(this::beforeDelivery, delivery);
+  }
+
+  private void beforeDelivery() {
+    if (file.mayWait() && file.isOverdue()) {
+      file.report(new FileLoad(plan.goals().size(), 0, 0, 0));
+      throw new Deadline.Passed();
+    }
+    long saved = wanted.isEmpty() || fixedMillis().isPresent() ? 0 : file.savedMillis();
+    if (saved >= LEAST_SLICE_MILLIS) {
+      slice(file.budget(saved), /* seeksTypes= */ true, /* last= */ true);
+    }
+    report(plan.starts().startDelivery());
   }
 
   private int goal(Target target) {
@@ -201,7 +232,8 @@ public final class QueuedSearch implements SearchPasses.Unit {
   public SuiteTimes times(long deliveryMillis) {
     double ratio = file.deliveryRatio();
     return file.shareMillis().isPresent()
-        ? SuiteTimes.within((long) (Math.max(0.2, ratio * ratio) * (double) polishingMillis()))
+        ? SuiteTimes.within(
+            (long) (Math.max(0.2, ratio * ratio) * (double) polishingMillis()), plan.goals().size())
         : SuiteTimes.of(plan.budgetMillis(), usedMillis, deliveryMillis);
   }
 

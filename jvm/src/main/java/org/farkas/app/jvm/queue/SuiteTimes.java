@@ -22,8 +22,9 @@ public record SuiteTimes(
   /** Strengthening may take this part of the time that the search and the delivery take. */
   private static final double STRENGTHENING_SHARE = 0.35;
 
-  /** In less time it would only load the mutated class. */
-  private static final long MIN_STRENGTHENING_MILLIS = 200;
+  /** In less time it would only build and load the mutated class. */
+  private static final long MIN_STRENGTHENING_MILLIS = 300,
+      MIN_STRENGTHENING_MILLIS_PER_TARGET = 10;
 
   /**
    * For a class with a budget of its own.
@@ -41,12 +42,14 @@ public record SuiteTimes(
   }
 
   /** Divides what a total budget has for these steps. Short tests matter most. */
-  static SuiteTimes within(long millis) {
+  static SuiteTimes within(long millis, int targets) {
     long strengthening = millis * 3 / 10;
     return new SuiteTimes(
         millis / 5,
         millis * 3 / 5,
-        strengthening < MIN_STRENGTHENING_MILLIS ? 0 : strengthening,
+        strengthening < MIN_STRENGTHENING_MILLIS + MIN_STRENGTHENING_MILLIS_PER_TARGET * targets
+            ? 0
+            : strengthening,
         millis / 10,
         OptionalLong.of(2 * millis));
   }
