@@ -63,6 +63,11 @@ public final class SearchPasses {
       return false;
     }
 
+    /** The time that its sweep gets even if the run is short of time. */
+    default long leastSweepMillis() {
+      return LEAST_SWEEP_MILLIS;
+    }
+
     /** Whether some wanted target has had no search yet. */
     boolean untried();
 
@@ -145,7 +150,9 @@ public final class SearchPasses {
             most = Math.min(most, file.spareMillis() / 2);
             long used =
                 timed(
-                    Math.clamp(Math.min(fair, most), LEAST_SWEEP_MILLIS, LONGEST_FIRST_MILLIS),
+                    Math.min(
+                        Math.max(Math.min(fair, most), unit.leastSweepMillis()),
+                        LONGEST_FIRST_MILLIS),
                     budget -> sweep(unit, budget));
             left.addAndGet(-used);
           }

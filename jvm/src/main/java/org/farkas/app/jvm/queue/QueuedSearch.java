@@ -45,6 +45,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
   private static final long LEAST_MILLIS_PER_TEST = 25, MOST_MILLIS_PER_TEST = 400;
 
   private static final int MORE_TESTS = 8;
+  private static final long SWEEP_MILLIS = 250, SWEEP_MILLIS_PER_TARGET = 25;
   private static final long LEAST_SLICE_MILLIS = 100;
 
   private final OpenSearch open;
@@ -110,6 +111,15 @@ public final class QueuedSearch implements SearchPasses.Unit {
   @Override
   public boolean isPatient() {
     return file.shareMillis().isPresent() || 2 * usedMillis < plan.budgetMillis();
+  }
+
+  /** A class costs so much to open and deliver that a shorter search would waste that time. */
+  @Override
+  public long leastSweepMillis() {
+    long useful = SWEEP_MILLIS + SWEEP_MILLIS_PER_TARGET * wanted.size();
+    return Math.max(
+        SearchPasses.Unit.super.leastSweepMillis(),
+        plan.fixed() ? 0 : Math.min(useful, file.shareMillis().orElse(0) / 2));
   }
 
   @Override
