@@ -280,7 +280,7 @@ final class ClassRun {
             time,
             new QueuedSearch.Plan(
                 entry.name(),
-                code.startsOf(entry, project.cores()),
+                code.shared.startsOf(entry.classPath(), entry.platform(), project.cores()),
                 goals,
                 options.hasFixedBudget() && time.shareMillis().isPresent()
                     ? options.work().budgetMillis()

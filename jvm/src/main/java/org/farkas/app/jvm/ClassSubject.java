@@ -156,7 +156,9 @@ final class ClassSubject implements Subject, JobOptions {
       if (isDefault) {
         // What the other classes have built so far depends on the speed of the machine.
         search.share(
-            work().deterministic() ? new ObjectPool() : code.poolOf(subject.unit().classPath()),
+            work().deterministic()
+                ? new ObjectPool()
+                : code.shared.poolOf(subject.unit().classPath()),
             subject.launcher());
       }
       return new OpenSearch(

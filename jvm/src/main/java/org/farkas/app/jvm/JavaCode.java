@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,9 +16,8 @@ import org.farkas.app.jvm.builds.BuildTool;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.builds.ModuleFolder;
-import org.farkas.app.jvm.existing.ModuleTests;
 import org.farkas.app.jvm.install.JUnitSetup;
-import org.farkas.app.jvm.queue.ColdStarts;
+import org.farkas.app.jvm.queue.SharedModules;
 import org.farkas.base.Activity;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
@@ -27,14 +25,12 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.generate.TestSeeds;
-import org.farkas.jvm.pool.ObjectPool;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Jdk;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.run.TestSettings;
 import org.farkas.jvm.run.WarmTools;
 import org.farkas.jvm.sequence.Catalog;
-import org.farkas.schedule.OptionalStep;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.ClassNode;
@@ -63,12 +59,9 @@ final class JavaCode implements AutoCloseable {
   }
 
   final WarmTools tools = new WarmTools();
+  final SharedModules shared = new SharedModules();
 
   private final JavaInput input;
-  private final Map<ClassPath, ColdStarts> starts = new ConcurrentHashMap<>();
-  private final ModuleTests tests = new ModuleTests();
-  private final Map<ClassPath, ObjectPool> pools = new ConcurrentHashMap<>();
-
   private final ScratchFolder scratch = ScratchFolder.create();
   private final List<ClassPath> classPaths = new ArrayList<>();
   private final List<Entry> classes = new ArrayList<>();
@@ -217,27 +210,10 @@ final class JavaCode implements AutoCloseable {
     return Optional.ofNullable(modules.get(entry.classPath()));
   }
 
-  ColdStarts startsOf(Entry entry, int processors) {
-    return starts.computeIfAbsent(
-        entry.classPath(), it -> new ColdStarts(entry.platform().startMillis(it), processors));
-  }
-
-  /** The objects that the classes of a module share. */
-  ObjectPool poolOf(ClassPath classPath) {
-    return pools.computeIfAbsent(classPath, _ -> new ObjectPool());
-  }
-
   /** What the project's own tests show of a class; nothing for code without a build. */
   TestSeeds seedsOf(Catalog catalog, Progress progress) {
-    ClassPath classPath = catalog.unit().classPath();
-    return Optional.ofNullable(modules.get(classPath))
-        .flatMap(
-            module ->
-                OptionalStep.get(
-                    "reading the existing tests",
-                    progress,
-                    () -> TestSeeds.of(catalog, tests.codeOf(module, classPath))))
-        .orElse(TestSeeds.NONE);
+    BuiltModule module = modules.get(catalog.unit().classPath());
+    return module == null ? TestSeeds.NONE : shared.seedsOf(catalog, module, progress);
   }
 
   Path scratch() {

@@ -35,6 +35,8 @@ import org.jspecify.annotations.NullMarked;
  * The search of one class. It credits no coverage: only the run of the compiled suite does. Either
  * {@link #run} it once, or {@link #start} it, {@link #resume} it for any number of time slices, and
  * {@link #finish} it.
+ *
+ * <p>The file is long because the phases of all strategies share one archive and random stream.
  */
 @NullMarked
 public final class ClassSearch {
@@ -42,14 +44,6 @@ public final class ClassSearch {
   private static final int JTEXPERT_SHARE = 20;
   private static final int JTEXPERT_ROUNDS = 3;
   private static final long JTEXPERT_MILLIS = 3_000;
-
-  /**
-   * The search gives up after this many runs without progress for each open target, and one more.
-   */
-  private static final int RUNS_PER_OPEN_TARGET = 15_000;
-
-  /** Runs for the goals that only improve the suite. */
-  private static final int RUNS_PER_EXTRA_GOAL = 300;
 
   /** The portfolio asks the solver about a goal once this many offspring have missed it. */
   private static final int OFFSPRING_UNTIL_STALLED = 200;
@@ -75,16 +69,16 @@ public final class ClassSearch {
   private final ChildJvm jvm;
   private final long seed;
   private final RandomGenerator random;
-  private Progress progress;
+  private final SearchProgress progress;
   private final GuidedChoices choices;
   private final FailedRuns failed;
   private final ClassFitness fitness;
   private final Archive<Candidate> archive;
   private final DeadBranches dead;
   private final Deque<Sequence> seeds = new ArrayDeque<>();
-  private final BitSet published = new BitSet();
+
   private Budget budget;
-  private Optional<TypeSearch> types = Optional.empty();
+  private Optional<SharedObjects> shared = Optional.empty();
 
   /** Empty before the start, and if the class cannot be initialised. */
   private Optional<Engine> engine = Optional.empty();
@@ -92,8 +86,6 @@ public final class ClassSearch {
   private long runsAtRecheck;
   private boolean expertTried;
   private boolean proofsTried;
-  private int lastOpen = -1;
-  private long runsAtProgress;
 
   private record Engine(
       JavaStrategy strategy,
@@ -110,7 +102,7 @@ public final class ClassSearch {
     this.budget = budget;
     this.seed = seed;
     this.random = new SplittableRandom(seed);
-    this.progress = progress;
+
     this.dead = new DeadBranches(catalog.unit(), progress);
     this.choices = new GuidedChoices(catalog, random);
     this.failed = new FailedRuns(catalog, choices);
@@ -119,6 +111,7 @@ public final class ClassSearch {
         new Archive<>(
             goals.searchable(),
             goal -> goals.isEscape(goal) ? Integer.MAX_VALUE : ClassFitness.FAULT_COST - 1);
+    this.progress = new SearchProgress(goals, archive, fitness, dead, progress);
   }
 
   /**
@@ -141,13 +134,16 @@ public final class ClassSearch {
 
   /** Lets it exchange objects with other searches, and search other classes for a missing type. */
   public void share(ObjectPool pool, Launcher launcher) {
-    choices.objects().share(pool);
-    types = Optional.of(new TypeSearch(catalog, choices.objects(), pool, launcher, seed));
+    shared =
+        Optional.of(
+            new SharedObjects(
+                new TypeSearch(catalog, choices.objects(), pool, launcher, seed),
+                fitness.obstacles()));
   }
 
   /** Shows its counts there from now on. */
   public void reportTo(Progress display) {
-    progress = display;
+    progress.reportTo(display);
   }
 
   public ClassFitness fitness() {
@@ -237,7 +233,7 @@ public final class ClassSearch {
       HybridVariation solving =
           new HybridVariation(
               plain, strategy.hybrid(), 0, parts.models(), operators.choices(), budget);
-      while (!budget.exhausted() && !done()) {
+      while (!budget.exhausted() && !progress.isDone()) {
         plain.round(archive.open(), solving, budget::exhausted);
       }
     } else if (!strategy.usesJtExpert()) {
@@ -290,44 +286,37 @@ public final class ClassSearch {
 
   /** Whether it has reached all goals, or has given up. */
   public boolean isDone() {
-    return engine.isEmpty() || done();
+    return engine.isEmpty() || progress.isDone();
   }
 
   /** The targets that it still looks for. */
   public BitSet openTargets() {
-    BitSet open = (BitSet) archive.open().clone();
-    open.and(goals.targets());
-    return open;
+    return progress.openTargets();
   }
 
-  /** Whether no run has come near a goal, which takes a type that is not in the pool either. */
+  /** Whether a goal takes an object that no search has built yet. */
   public boolean waitsForType(int goal) {
-    return !fitness.obstacles().isApproached(goal)
-        && fitness
-            .obstacles()
-            .missingTypes(goal)
-            .anyMatch(it -> !it.isInterface() && choices.objects().fromPool(it).isEmpty());
+    return shared.filter(it -> it.blocks(goal)).isPresent();
   }
 
   /** The number of different tests that it keeps. */
   public int tests() {
-    return (int)
-        archive.tests().values().stream().mapToInt(System::identityHashCode).distinct().count();
+    return progress.tests();
   }
 
   private void evolve(Engine parts, boolean seeksTypes) {
     proofsTried = false;
-    boolean seeks = seeksTypes && types.isPresent();
+    boolean seeks = seeksTypes;
     for (Budget part : List.of(budget.slice(budget.remainingMillis() * 3 / 5), budget)) {
-      while (!part.exhausted() && !done()) {
-        long stalledRuns = fitness.runs() - runsAtProgress;
+      while (!part.exhausted() && !progress.isDone()) {
+        long stalledRuns = progress.runsSinceProgress();
         if (seeks && stalledRuns > RUNS_UNTIL_TYPE_SEARCH) {
           seeks = false;
-          findMissingTypes();
+          shared.ifPresent(it -> it.findMissingTypes(archive.open(), budget));
         }
         choices.setStalled(stalledRuns > RUNS_UNTIL_MOCKED_DATA);
         parts.evolution().generation();
-        if (fitness.runs() - runsAtProgress > RUNS_UNTIL_PROOFS) {
+        if (progress.runsSinceProgress() > RUNS_UNTIL_PROOFS) {
           afterStall(parts);
         }
       }
@@ -339,30 +328,7 @@ public final class ClassSearch {
       }
     }
     choices.setStalled(false);
-    publish();
-  }
-
-  private void findMissingTypes() {
-    archive.open().stream()
-        .boxed()
-        .flatMap(fitness.obstacles()::missingTypes)
-        .distinct()
-        .toList()
-        .forEach(type -> types.orElseThrow().find(type, budget));
-  }
-
-  /** Gives the pool the objects of the tests for new goals. */
-  private void publish() {
-    archive
-        .tests()
-        .forEach(
-            (goal, run) -> {
-              Messages.Result result = run.test().result();
-              if (!published.get(goal) && result != null) {
-                published.set(goal);
-                choices.objects().publish(run.test().sequence(), result);
-              }
-            });
+    shared.ifPresent(it -> it.publish(archive.tests()));
   }
 
   private void runSeeds(DynaMosa<Candidate> evolution) {
@@ -394,7 +360,9 @@ public final class ClassSearch {
     Budget phase =
         strategy.evolves() ? budget.slice(budget.remainingMillis() / JTEXPERT_SHARE) : budget;
     for (int round = 0;
-        (round < JTEXPERT_ROUNDS || !strategy.evolves()) && !phase.exhausted() && !done();
+        (round < JTEXPERT_ROUNDS || !strategy.evolves())
+            && !phase.exhausted()
+            && !progress.isDone();
         round++) {
       expert.round(archive.open(), phase::exhausted);
     }
@@ -455,27 +423,5 @@ public final class ClassSearch {
       before.keySet().forEach(archive::withdraw);
       again.forEach(archive::offer);
     }
-  }
-
-  private boolean done() {
-    BitSet open = (BitSet) archive.open().clone();
-    int all = open.cardinality();
-    open.and(goals.targets());
-    if (all != lastOpen) {
-      lastOpen = all;
-      runsAtProgress = fitness.runs();
-      DebugLog.log("%d goals are open after %d runs", all, runsAtProgress);
-      int covered = (int) goals.targets().stream().filter(archive.tests()::containsKey).count();
-      progress.changed(
-          covered,
-          dead.proved().size(),
-          goals.targets().cardinality() - covered - dead.proved().size(),
-          tests());
-    }
-    long patience =
-        open.isEmpty()
-            ? RUNS_PER_EXTRA_GOAL * (long) all
-            : RUNS_PER_OPEN_TARGET * (open.cardinality() + 1L);
-    return all == 0 || fitness.runs() - runsAtProgress > patience;
   }
 }
