@@ -171,13 +171,15 @@ public final class ChildJvm implements AutoCloseable {
    * machine each switch between the two processes takes longer than a run.
    */
   public List<Result> runSome(List<? extends Record> requests) {
-    List<? extends Record> allowed =
-        deaths.isEmpty()
-            ? requests
-            : requests.stream().takeWhile(it -> lastDeath(it).isEmpty()).toList();
-    return allowed.isEmpty() && !requests.isEmpty()
-        ? List.of(lastDeath(requests.getFirst()).orElseThrow())
-        : send(allowed);
+    List<? extends Record> harmless =
+        requests.stream()
+            .takeWhile(it -> deaths.isEmpty() || !deaths.containsKey(testOf(it)))
+            .toList();
+    if (!harmless.isEmpty() || requests.isEmpty()) {
+      return send(harmless);
+    }
+    Record suspect = requests.getFirst();
+    return lastDeath(suspect).map(List::of).orElseGet(() -> send(List.of(suspect)));
   }
 
   /** How a test has ended its JVM, if it has done so too often. */

@@ -44,6 +44,7 @@ class ResumedSearchTest extends SuiteFixture {
   private final ObjectPool pool = new ObjectPool();
 
   @Test
+  @SuppressWarnings("try") // it gives up the JVM between two slices
   void aBlockedClassGoesOnWithTheObjectOfALaterOne() throws IOException {
     unit(SOURCE);
     Launcher launcher = launcher(TestPlatform.of(classPath));
