@@ -162,7 +162,7 @@ final class ClassRun {
                   time.call(
                       Rank.POLISHING,
                       () -> {
-                        if (time.isOverdue()) {
+                        if (time.isLate()) {
                           throw new Deadline.Passed();
                         }
                         return work.get();

@@ -50,9 +50,10 @@ public record Recipe(int id, Sequence steps) {
         steps.steps().stream()
             .flatMap(it -> Stream.ofNullable(it.operation().member()))
             .allMatch(it -> Modifier.isPublic(it.getModifiers()));
-    return (open ? 4.0 : 1.0)
-        * (made().operation().kind() == Messages.Kind.METHOD ? 2 : 1)
-        / Math.sqrt(steps.weight());
+    Operation maker = made().operation();
+    boolean getter = maker.hasReceiver() && maker.name().startsWith("get");
+    double directness = getter ? 0.2 : maker.kind() == Messages.Kind.METHOD ? 2 : 1;
+    return (open ? 4 : 1) * directness / Math.sqrt(steps.weight());
   }
 
   /**

@@ -21,6 +21,7 @@ public final class QueuedFile {
   private static final double SWEEP_SHARE = 0.6;
 
   private static final long LEAST_DETAIL_MILLIS = 500;
+  private static final long LEAST_OVERRUN_MILLIS = 8_000;
 
   final ProjectQueue queue;
   final TimeAccount account;
@@ -127,7 +128,8 @@ public final class QueuedFile {
 
   /** Whether the total budget has been overrun noticeably already. */
   public boolean isOverdue() {
-    return queue.hasDeadline() && account.leftMillis() < -2 * queue.toleranceMillis();
+    return queue.hasDeadline()
+        && account.leftMillis() < -Math.max(LEAST_OVERRUN_MILLIS, queue.toleranceMillis());
   }
 
   /** Whether it could not be compiled, swept and delivered beside the open files. */
