@@ -141,13 +141,10 @@ public final class KnownObjects {
     if (!adopted.isEmpty()) {
       return Optional.of(choices.any(adopted));
     }
-    List<Recipe> shared =
-        pool.isPresent()
-                && !JdkTypes.isPlainValue(type.raw())
-                && choices.chance(poolRate(type.raw()))
-            ? fitting(fromPool(type.raw()), type)
-            : List.of();
-    if (!shared.isEmpty()) {
+    boolean pools = pool.isPresent() && !JdkTypes.isPlainValue(type.raw());
+    double rate = pools ? poolRate(type.raw()) : 0;
+    List<Recipe> shared = pools ? fitting(fromPool(type.raw()), type) : List.of();
+    if (!shared.isEmpty() && choices.chance(rate)) {
       return Optional.of(choices.weighted(shared, Recipe::merit));
     }
     List<Class<?>> own =

@@ -125,17 +125,20 @@ public final class Mutator {
    */
   private Sequence withSetters(Sequence test, MethodFacts method) {
     Step last = test.steps().getLast();
-    if (!last.operation().hasReceiver() || !choices.chance(0.6)) {
+    List<Operation> setters =
+        modifiers.computeIfAbsent(method, this::modifiersFor).stream()
+            .filter(
+                it ->
+                    it.hasReceiver()
+                        && it != last.operation()
+                        && it.owner() == last.operation().owner())
+            .filter(it -> it.name().startsWith("set") && it.parameters().size() == 1)
+            .toList();
+    if (!last.operation().hasReceiver() || setters.isEmpty() || !choices.chance(0.6)) {
       return test;
     }
     SequenceBuilder builder = builder(test, test.size() - 1);
-    modifiers.computeIfAbsent(method, this::modifiersFor).stream()
-        .filter(
-            it ->
-                it.hasReceiver()
-                    && it != last.operation()
-                    && it.owner() == last.operation().owner())
-        .filter(it -> it.name().startsWith("set") && it.parameters().size() == 1)
+    setters.stream()
         .filter(it -> choices.chance(JdkTypes.isAtomic(it.parameters().getFirst()) ? 0.5 : 0.9))
         .limit(MAX_SETTERS)
         .forEachOrdered(it -> builder.callOn(test.objectOf(last), it));
