@@ -142,9 +142,7 @@ public record Option<T>(
   /** The names of the languages in which it has an effect. */
   public List<String> languages() {
     if (isFor(Language.JAVA)) {
-      return !isFor(Language.C)
-          ? List.of("Java")
-          : traits.contains(Dialect.NOT_CPP) ? List.of("C", "Java") : ALL_LANGUAGES;
+      return isFor(Language.C) ? ALL_LANGUAGES : List.of("Java");
     }
     return trait(Dialect.class)
         .map(each -> List.of(each == Dialect.ONLY_CPP ? "C++" : "C"))

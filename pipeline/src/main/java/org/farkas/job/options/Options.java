@@ -143,7 +143,7 @@ public final class Options {
               "First test a library through its public headers.",
               "By default, only new output folders get this.");
   public static final Option<String> FIXTURES =
-      text("fixtures", "FILE:FUNCTION", RUN, LIST, PROJECT, NOT_CPP, SAME_RESULTS)
+      text("fixtures", "FILE:FUNCTION", RUN, LIST, PROJECT, SAME_RESULTS)
           .help("Build an object for tests (repeatable).");
   public static final Option<Long> TOTAL_BUDGET =
       declare("total-budget", "TIME", Values::millis, RUN, PROJECT, SAME_RESULTS)
