@@ -55,8 +55,9 @@ public final class QueuedSearch implements SearchPasses.Unit {
   private Optional<Map<Integer, Evaluation<Candidate>>> result = Optional.empty();
   private volatile List<Target> wanted = List.of();
   private volatile Set<Target> waiting = Set.of();
-  private volatile long usedMillis;
-  private volatile int slices;
+  // One slice runs at a time, and the queue orders it before any later read.
+  private long usedMillis;
+  private int slices;
 
   /**
    * What a class is to get.
