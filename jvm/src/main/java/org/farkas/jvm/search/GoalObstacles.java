@@ -34,6 +34,7 @@ public final class GoalObstacles {
   private final Map<Operation, String> failures = new HashMap<>();
   private final Map<Operation, String> stops = new HashMap<>();
   private final Map<Integer, String> stoppedAt = new HashMap<>();
+  private final Map<Integer, Integer> stepsUntilStop = new HashMap<>();
   private final Map<Integer, Messages.Thrown> thrownAfter = new HashMap<>();
   private final Barriers barriers;
   private final ClockReads clock;
@@ -68,7 +69,7 @@ public final class GoalObstacles {
     boolean stopped = result.end() == End.STOPPED || result.end() == End.CRASHED;
     if (stopped) {
       stops.put(test.steps().getLast().operation(), result.detail());
-      goals.coveredBy(result).stream().forEach(goal -> stoppedAt.put(goal, result.detail()));
+      goals.coveredBy(result).stream().forEach(goal -> noteStop(goal, test, result));
     } else {
       covered.or(credited);
     }
@@ -89,7 +90,7 @@ public final class GoalObstacles {
       for (int goal : goals.onEdge(each.edge())) {
         compared.set(goal);
         if (each.distance() == 0 && stopped) {
-          stoppedAt.put(goal, result.detail());
+          noteStop(goal, test, result);
         } else if (each.distance() == 0) {
           taken.set(goal);
           if (thrown != null) {
@@ -97,6 +98,13 @@ public final class GoalObstacles {
           }
         }
       }
+    }
+  }
+
+  /** In a longer test, another call may be what has stopped the run. */
+  private void noteStop(int goal, Sequence test, Messages.Result result) {
+    if (stepsUntilStop.merge(goal, test.size(), Math::min) == test.size()) {
+      stoppedAt.put(goal, result.detail());
     }
   }
 
