@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.bytedeco.javacpp.PointerScope;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -49,7 +50,7 @@ import org.jspecify.annotations.NullMarked;
  * @param text preprocessed, with one byte a char
  * @param flags with which clang compiles that text
  * @param calls the marks that record calls, if they are wanted
- * @param mutants empty unless they are wanted
+ * @param mutants empty unless they are wanted; of a large file, a sample
  */
 @NullMarked
 public record MeasuredSource(
@@ -60,6 +61,8 @@ public record MeasuredSource(
     List<String> flags,
     Optional<CallMarks> calls,
     List<Change> mutants) {
+
+  private static final int MAX_MUTANTS = 4_000;
 
   /** The decisions of the functions that are measured. */
   public record Model(
@@ -246,7 +249,15 @@ public record MeasuredSource(
             ? callMarks(new CallMarker(unit, text, cpp, all), model, measured)
             : Optional.empty();
     return new MeasuredSource(
-        model, text, finder.sites(), request.language(), flags, calls, mutants.changes());
+        model, text, finder.sites(), request.language(), flags, calls, sampled(mutants.changes()));
+  }
+
+  /** The mutants of a generated file would take all time from the others. Numbers stay in order. */
+  private static List<Change> sampled(List<Change> all) {
+    int count = Math.min(all.size(), MAX_MUTANTS);
+    return IntStream.range(0, count)
+        .mapToObj(i -> all.get((int) ((long) i * all.size() / count)).numbered(i))
+        .toList();
   }
 
   private static Optional<CallMarks> callMarks(

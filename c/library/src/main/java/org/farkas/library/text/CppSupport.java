@@ -31,18 +31,18 @@ public final class CppSupport {
           .map("#include <%s>\n"::formatted)
           .collect(Collectors.joining());
 
-  private record Part(String file, String... names) {}
+  private record Part(String file, List<String> names) {}
 
   private static final List<Part> PARTS =
       List.of(
-          new Part("type", "farkas_type", "farkas_const"),
-          new Part("text", "farkas_text"),
-          new Part("bytes", "farkas_bytes"),
-          new Part("checksum", "farkas_checksum"),
-          new Part("streams", "farkas_open_memory"),
-          new Part("items", "farkas_item"),
-          new Part("log", "farkas_record", "farkas_calls"),
-          new Part("calls", "farkas_record"));
+          new Part("type", List.of("farkas_type", "farkas_const")),
+          new Part("text", List.of("farkas_text")),
+          new Part("bytes", List.of("farkas_bytes")),
+          new Part("checksum", List.of("farkas_checksum")),
+          new Part("streams", List.of("farkas_open_memory")),
+          new Part("items", List.of("farkas_item")),
+          new Part("log", List.of("farkas_record", "farkas_calls")),
+          new Part("calls", List.of("farkas_record")));
 
   private CppSupport() {}
 
@@ -61,7 +61,7 @@ public final class CppSupport {
     Predicate<String> isUsed =
         name -> words.contains(name) || (name.equals("farkas_record") && !fakes.isEmpty());
     return PARTS.stream()
-            .filter(it -> Stream.of(it.names).anyMatch(isUsed))
+            .filter(it -> it.names.stream().anyMatch(isUsed))
             .map(it -> part(it.file))
             .collect(Collectors.joining())
         + fakes;

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,6 +17,7 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.text.CLexer;
+import org.farkas.base.text.Include;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.source.language.Language;
@@ -32,18 +34,15 @@ record FileBatches(LibraryContext context) {
   private static final int MAX_ROUNDS = 2;
   private static final Pattern DEFINE = Pattern.compile("(?m)^\\h*#\\h*define\\h+(\\w+)");
 
-  /** Such a file may configure a header, change what follows it, or be a program. */
-  private static final Pattern STANDS_ALONE =
+  private static final Pattern CHANGES_OTHERS =
       Pattern.compile(
-          "(?ms)^\\h*#\\h*define.*^\\h*#\\h*include|^\\h*#\\h*(undef|pragma\\h+(pack|GCC\\h+(optimize|target)))"
-              + "|\\bmain\\s*\\(");
+          "(?m)^\\h*#\\h*(undef|pragma\\h+(pack|GCC\\h+(optimize|target)))|\\bmain\\s*\\(");
 
   /** The batches of some files, in any language. */
   List<List<ModuleSource>> of(List<ModuleSource> sources) {
     Map<Object, List<ModuleSource>> alike = new LinkedHashMap<>();
     for (ModuleSource each : sources) {
-      boolean joins =
-          Language.of(each.file()) == Language.CPP && !STANDS_ALONE.matcher(code(each)).find();
+      boolean joins = Language.of(each.file()) == Language.CPP && !standsAlone(each);
       alike
           .computeIfAbsent(
               joins
@@ -105,9 +104,20 @@ record FileBatches(LibraryContext context) {
                     || it.startsWith("In file included from " + path));
   }
 
+  /** Such a file may configure a header, change what follows it, or be a program. */
+  private boolean standsAlone(ModuleSource source) {
+    Matcher macro = DEFINE.matcher(code(source));
+    return CHANGES_OTHERS.matcher(code(source)).find()
+        || (macro.find()
+            && Include.in(text(source)).stream().anyMatch(it -> it.start() > macro.start()));
+  }
+
+  private String text(ModuleSource source) {
+    return ProjectFiles.text(context.root().resolve(source.file()), StandardCharsets.ISO_8859_1);
+  }
+
   private String code(ModuleSource source) {
-    return CLexer.masked(
-        ProjectFiles.text(context.root().resolve(source.file()), StandardCharsets.ISO_8859_1));
+    return CLexer.masked(text(source));
   }
 
   /** The file that a compiler reads for a batch. No macro of one file reaches the next. */

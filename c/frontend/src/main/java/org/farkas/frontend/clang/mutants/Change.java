@@ -23,6 +23,21 @@ public record Change(Mutant mutant, int start, int end, List<Piece> replacement)
   /** A stretch of the preprocessed text. */
   public record Excerpt(int start, int end) implements Piece {}
 
+  /** The same with another {@link Mutant#id}. */
+  public Change numbered(int id) {
+    return new Change(
+        new Mutant(
+            id,
+            mutant.function(),
+            mutant.kind(),
+            mutant.where(),
+            mutant.text(),
+            mutant.replacement()),
+        start,
+        end,
+        replacement);
+  }
+
   /** The replacement as text on one line, given the text of each excerpt. */
   public String text(Function<Excerpt, String> excerpts) {
     return replacement.stream()
