@@ -57,9 +57,7 @@ public final class FileGuard {
                         || (reads
                             && (MISSING.matcher(it.toString()).matches()
                                 || SubjectLoader.isResource(it.toString()))))) {
-      if (reads || !ToleratedEffects.isTestLog(files, method)) {
-        Guards.forbidden(reason);
-      }
+      Guards.forbidden(reason);
     }
     // The size of a folder depends on the file system.
     if ((method.equals("length") || method.equals("size"))

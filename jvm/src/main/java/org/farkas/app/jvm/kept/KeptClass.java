@@ -40,7 +40,7 @@ public final class KeptClass {
   private static final int MAX_ROUNDS = 8;
 
   final Catalog catalog;
-  JunitTrial trial;
+  final JunitTrial trial;
   final SequenceJson json;
   final ClassFiles files;
   final List<TestClass> classes;
@@ -146,8 +146,8 @@ public final class KeptClass {
     return latest;
   }
 
-  public void limitTrials(Budget budget) {
-    trial = trial.within(budget);
+  public Budget trialBudget() {
+    return trial.budget();
   }
 
   private Suite repaired() {
