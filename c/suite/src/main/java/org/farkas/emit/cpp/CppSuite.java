@@ -301,7 +301,7 @@ public record CppSuite(
             .collect(Collectors.joining());
   }
 
-  static String helpersNamedIn(String bodies) {
+  public static String helpersNamedIn(String bodies) {
     Set<String> words = WordsOfText.of(bodies);
     return HELPERS.entrySet().stream()
         .filter(each -> words.contains(each.getKey()))
@@ -319,7 +319,7 @@ public record CppSuite(
             : "");
   }
 
-  static String resource(String name) {
+  public static String resource(String name) {
     return Resources.text(CppSuite.class, name);
   }
 

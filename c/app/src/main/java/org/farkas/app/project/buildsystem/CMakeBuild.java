@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.project.existing.TestCommands;
-import org.farkas.app.project.scope.HeaderText;
 import org.farkas.app.project.sources.CompilationDatabase;
 import org.farkas.app.project.sources.SourceFile;
 import org.farkas.base.Executables;
 import org.farkas.base.Shell;
 import org.farkas.base.ToolRun;
+import org.farkas.frontend.scan.HeaderText;
 import org.jspecify.annotations.NullMarked;
 
 /** Configures a CMake project. Its File API gives the targets, and its database the commands. */

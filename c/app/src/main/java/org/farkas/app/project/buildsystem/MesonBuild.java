@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.farkas.app.project.scope.HeaderText;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.CompilationDatabase;
 import org.farkas.app.project.sources.SourceFile;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
+import org.farkas.frontend.scan.HeaderText;
 import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 

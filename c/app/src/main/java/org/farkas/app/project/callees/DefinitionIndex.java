@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.frontend.clang.lowering.Demangler;
+import org.farkas.frontend.scan.Declaration;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 

@@ -12,12 +12,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.project.callees.ModuleSymbols.Signature;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
 import org.farkas.frontend.clang.link.PartialFile;
+import org.farkas.frontend.scan.ModuleSymbols;
+import org.farkas.frontend.scan.ModuleSymbols.Signature;
 import org.jspecify.annotations.NullMarked;
 
 /** The files that a module is linked with, and which of their functions run for real. */

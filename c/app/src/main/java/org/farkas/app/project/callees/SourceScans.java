@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Reachable;
+import org.farkas.frontend.scan.ScannedFile;
 import org.jspecify.annotations.NullMarked;
 
 /** The texts of a project's C++ files, each scanned once. Safe for several threads. */

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.farkas.base.DebugLog;
 import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.scan.ModuleSymbols;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.language.Language;

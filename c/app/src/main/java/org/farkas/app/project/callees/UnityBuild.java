@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.exec.library.MathRanges;
+import org.farkas.frontend.scan.Declaration;
+import org.farkas.frontend.scan.ScannedFile;
 import org.farkas.source.SourceWords;
 import org.farkas.source.cpp.IncludedSource;
 import org.jspecify.annotations.NullMarked;

@@ -18,6 +18,7 @@ import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.DebugLog;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.bitcode.BitcodeReach;
+import org.farkas.frontend.scan.ScannedFile;
 import org.farkas.source.cpp.IncludedSource;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;

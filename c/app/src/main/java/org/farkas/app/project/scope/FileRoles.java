@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.BuildTarget.Kind;
 import org.farkas.app.project.sources.PlainFolder;
+import org.farkas.frontend.scan.HeaderText;
 import org.farkas.report.BuildReport.Reason;
 import org.jspecify.annotations.NullMarked;
 

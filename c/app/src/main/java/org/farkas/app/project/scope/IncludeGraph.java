@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.scan.HeaderText;
 import org.jspecify.annotations.NullMarked;
 
 /**

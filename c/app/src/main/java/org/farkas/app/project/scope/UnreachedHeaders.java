@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.scan.HeaderText;
 import org.farkas.job.output.Manifest;
 import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,12 @@
-package org.farkas.emit.cpp;
+package org.farkas.library.text;
 
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.emit.cpp.CppProgram;
+import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.values.CatchChecks;
 import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.TestFramework;

@@ -1,4 +1,4 @@
-package org.farkas.app.project.callees;
+package org.farkas.frontend.scan;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -168,20 +168,20 @@ public record ModuleSymbols(
   }
 
   /** The same as if the module declared only what it uses. */
-  ModuleSymbols onlyNeeded() {
+  public ModuleSymbols onlyNeeded() {
     List<Signature> used =
         signatures.stream().filter(each -> needed.contains(each.name())).toList();
     return new ModuleSymbols(defined, needed, List.of(), used, states, opaque);
   }
 
   /** Whether a function builds or changes a handle. */
-  boolean servesHandle(Signature function) {
+  public boolean servesHandle(Signature function) {
     return !Collections.disjoint(function.builds(), opaque)
         || !Collections.disjoint(function.changes(), opaque);
   }
 
   /** The constructors of the states, and of the handles that those constructors take. */
-  List<Signature> constructors() {
+  public List<Signature> constructors() {
     Set<Integer> wanted = new HashSet<>(states);
     List<Signature> found;
     do {
@@ -192,7 +192,7 @@ public record ModuleSymbols(
   }
 
   /** The functions that may change what these constructors build. */
-  List<Signature> mutators(List<Signature> constructors) {
+  public List<Signature> mutators(List<Signature> constructors) {
     Set<Integer> built =
         constructors.stream().flatMap(each -> each.builds().stream()).collect(Collectors.toSet());
     return signatures.stream()

@@ -1,4 +1,4 @@
-package org.farkas.app.project.scope;
+package org.farkas.frontend.scan;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ public record HeaderText(String text) {
   }
 
   /** The names in its {@code #include} lines, whatever conditions stand around them. */
-  List<String> includes() {
+  public List<String> includes() {
     return Include.namesIn(text).stream()
         .map(name -> name.replaceFirst("^(\\.\\.?/)+", ""))
         .toList();

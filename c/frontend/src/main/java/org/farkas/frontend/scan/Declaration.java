@@ -1,4 +1,4 @@
-package org.farkas.app.project.callees;
+package org.farkas.frontend.scan;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,12 +20,12 @@ import org.jspecify.annotations.NullMarked;
  * @param braces whether a body or an initialiser in braces follows
  */
 @NullMarked
-record Declaration(List<String> head, boolean braces) {
+public record Declaration(List<String> head, boolean braces) {
   /**
    * The declarations of a file; none if it cannot be read. As a module, the file reports that
    * error.
    */
-  static List<Declaration> in(Path file, boolean cpp) {
+  public static List<Declaration> in(Path file, boolean cpp) {
     try {
       return in(Files.readString(file, StandardCharsets.ISO_8859_1), cpp);
     } catch (IOException e) {
@@ -35,7 +35,7 @@ record Declaration(List<String> head, boolean braces) {
   }
 
   /** The unqualified name that a C++ declaration introduces. */
-  Optional<String> name() {
+  public Optional<String> name() {
     boolean type =
         !head.contains("(")
             && !Collections.disjoint(head, Set.of("class", "struct", "union", "enum"));

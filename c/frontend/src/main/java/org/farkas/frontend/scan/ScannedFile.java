@@ -1,4 +1,4 @@
-package org.farkas.app.project.callees;
+package org.farkas.frontend.scan;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * @param valueClasses the simple names of the classes that look like values
  */
 @NullMarked
-record ScannedFile(
+public record ScannedFile(
     List<String> includes,
     Set<String> words,
     Set<String> members,
@@ -52,7 +52,7 @@ record ScannedFile(
           "^(?!.*\\b(const|char|int|short|long|unsigned|float|double|u?int\\d+_t)\\b[^*]*\\*).*\\*");
 
   /** A file that cannot be read is empty. */
-  static ScannedFile of(Path file) {
+  public static ScannedFile of(Path file) {
     String text = "";
     try {
       text = Files.readString(file, StandardCharsets.ISO_8859_1);
