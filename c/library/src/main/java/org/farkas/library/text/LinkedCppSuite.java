@@ -24,18 +24,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record LinkedCppSuite(
     String unit, Optional<TestFramework> framework, String includes, Collection<String> missing) {
-  private static final String HEAD =
-      """
-      /*
-       * Tests of a library through its public interface, written by Farkas.
-       *
-       * The expected values record what the code did when this file was generated.
-       * A failing test means that the behaviour has changed, not that it is wrong.
-       *
-       * Build and run in this folder: make test_%1$s && ./test_%1$s
-       */
-      """;
-
   private static final String QUIET =
       Stream.of(
               "deprecated-declarations",
@@ -71,6 +59,20 @@ public record LinkedCppSuite(
     return catchStyle()
         .map(it -> it.libraries(false))
         .orElse(framework.isEmpty() ? List.of("-pthread") : CppProgram.GOOGLE_TEST);
+  }
+
+  private String head() {
+    return """
+    /*
+     * Tests of a library through its public interface, written by Farkas.
+     *
+     * The expected values record what the code did when this file was generated.
+     * A failing test means that the behaviour has changed, not that it is wrong.
+     *
+     * Build and run in this folder: make test_%1$s && ./test_%1$s
+     */
+    """
+        .formatted(unit);
   }
 
   private String stubs() {
@@ -111,7 +113,7 @@ public record LinkedCppSuite(
                         ? PROCESSES + "\n" + CppSuite.resource("plain.cpp")
                         : "#include <gtest/gtest.h>\n"
                             + (forks ? "\n" + CppSuite.resource("googletest.cpp") : ""));
-    return HEAD.formatted(unit)
+    return head()
         + includes
         + "\n"
         + checks

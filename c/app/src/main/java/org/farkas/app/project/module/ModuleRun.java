@@ -395,7 +395,10 @@ public final class ModuleRun {
       update.get().notes().forEach(module.user::note);
     }
     List<ModuleReport.Change> changes = new ArrayList<>(module.suite().changes());
-    if (options.policy().checks() && judged.isEmpty() && !searches.isEmpty()) {
+    if (options.policy().checks()
+        && judged.isEmpty()
+        && !searches.isEmpty()
+        && !module.waitsForLibrary()) {
       String file = module.paths.file().toString();
       changes.add(
           ModuleReport.Change.notCompared(file, file, "its suite is missing; run farkas generate"));
