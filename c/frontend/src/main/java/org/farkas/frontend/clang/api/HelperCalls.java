@@ -14,7 +14,6 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Kind;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
-import org.farkas.frontend.clang.api.CppInterface.Type;
 import org.farkas.frontend.clang.api.CppInterface.Value;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
@@ -26,7 +25,10 @@ import org.jspecify.annotations.NullMarked;
 /** The steps that call no function of the library: members, fakes, new and delete. */
 @NullMarked
 record HelperCalls(
-    ValueReader values, ClassReader members, List<Call> calls, Map<String, Type> classes) {
+    ValueReader values,
+    ClassReader members,
+    List<Call> calls,
+    Map<String, CppInterface.Type> classes) {
   /** The search checks the members that are numbers without a call. */
   void addField(CXType owner, CXCursor field) {
     CXType type = CppTypes.of(field);
@@ -85,7 +87,9 @@ record HelperCalls(
             text -> {
               Value made = values.object("", name, Passing.CONSTRUCTION, false);
               List<String> bases = members.lineage(type).map(ValueReader::spelled).toList();
-              classes.put(name, new Type(values.record(name), bases, true, "", Set.of(), text));
+              classes.put(
+                  name,
+                  new CppInterface.Type(values.record(name), bases, true, "", Set.of(), text));
               calls.add(Call.helper(name, "", made));
               calls.add(
                   Call.helper(name, "($0)", made, ValueReader.number("answer", CType.Int.INT)));
