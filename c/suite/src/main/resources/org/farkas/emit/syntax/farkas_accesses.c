@@ -88,6 +88,15 @@ static FARKAS_UNHOOKED void farkas_set_hooks(struct farkas_hooked *hooks)
 {
     farkas_hooks = hooks;
     farkas_access(0, 0);
+#ifdef __clang__ /* it calls no hook before an atomic update, which thus reads the first value here */
+    if (hooks && hooks->values) {
+        unsigned long i;
+
+        for (i = 0; i < hooks->size; i++) {
+            ((volatile unsigned char *)hooks->start)[i] = hooks->values[i];
+        }
+    }
+#endif
 }
 
 static __attribute__((unused)) void farkas_expect_write(
