@@ -7,9 +7,13 @@ static struct entry **holders;  /* by feature */
 static unsigned *refusals;      /* by feature: how often its scenarios leaked or were unstable */
 static byte *before_assertions; /* by goal: whether a run has reached it and then failed an assertion */
 
+/* A worker that no longer looks at the clock is ended, and so replaced. Zero outside workers. */
+static int stuck_seconds;
+
 static long now_millis(void) {
   static long start;
   struct timespec time;
+  if (stuck_seconds) alarm(stuck_seconds);
   __sync_fetch_and_add(&shared->work, unshared_work);
   unshared_work = 0;
   if (settings.counted) return shared->work / WORK_PER_MILLI;

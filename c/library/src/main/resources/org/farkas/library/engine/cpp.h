@@ -49,8 +49,7 @@ long farkas_lengths[32];
 char farkas_log[240];
 
 void *farkas_storage(size_t size, size_t alignment) {
-  byte *start = allocate(size, MAX(alignment, 16), 1);
-  return layout.paint < 0 ? start : memset(start, layout.paint, size);
+  return paint(allocate(size, MAX(alignment, 16), 1), size);
 }
 
 void farkas_keep_text(const char *text, size_t size) {

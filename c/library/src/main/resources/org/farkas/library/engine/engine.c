@@ -31,7 +31,7 @@ static int on_all_workers(void (*work)(void)) {
   for (int missing = settings.workers; missing + running > 0; running--) {
     for (; missing > 0; missing--, running++) {
       random_state = random_bits();
-      if (fork() == 0) catch_faults(), work(), _exit(0);
+      if (fork() == 0) alarm(stuck_seconds = settings.counted ? 120 : 10), catch_faults(), work(), _exit(0);
     }
     if (wait(&status) < 0) break;
     missing = status != 0 && restarts++ < MAX_RESTARTS;

@@ -130,6 +130,13 @@ static void check(const void *start, size_t size) {
   if (at < end || !is_valid(last)) report(start, size);
 }
 
+/* With even paints alone, uninitialised elements and objects would always compare as equal. */
+static byte *paint(byte *start, size_t size) {
+  if (layout.paint >= 0) memset(start, layout.paint, size);
+  for (size_t i = 0; layout.descends && i < MIN(size, 1024); i++) start[i] = 0x40 + (i + block_count) * 23 % 61;
+  return start;
+}
+
 /* No address is used twice in a run. The number of a block stands before it. */
 static byte *allocate(size_t size, size_t alignment, int of_test) {
   size_t room = ((size + 15) & -16) + 2 * GAP + layout.spacing + (alignment > 16 ? alignment : 0);
@@ -140,7 +147,7 @@ static byte *allocate(size_t size, size_t alignment, int of_test) {
   byte *start = (byte *)(((uintptr_t)base + GAP + alignment - 1) & -alignment);
   heap_used += room;
   if (of_test) memset(shadow(base), AROUND_ARGUMENT, room / 8);
-  else if (layout.paint >= 0) memset(start, layout.paint, size);
+  else paint(start, size);
   make_valid(start, size);
   ((int *)start)[-1] = block_count;
   blocks[block_count++] = (struct block){start, size, 1, of_test};

@@ -362,7 +362,9 @@ static int is_stable(struct scenario *scenario) {
     int is_zero = each->field != WHOLE && each->value == 0 && each->size == 0;
     if (!is_repeated(each, &observed[SECOND]) || !(is_zero || is_repeated(each, &observed[ZEROS]))) {
       if (each->kind == CALLS || each->kind == THROWS || (is_result && each->kind < IS_TEXT)) return 0;
-      if (!is_result || types[parameter_of(&scenario->steps[each->step], RESULT)->type].is_shown || !is_seen(each, &observed[SECOND]) || !is_seen(each, &observed[ZEROS])) continue;
+      struct object *object = find_object(each->id, RESULT);
+      int type = object ? object->type : parameter_of(&scenario->steps[each->step], RESULT)->type;
+      if (!is_result || types[type].is_shown || !is_seen(each, &observed[SECOND]) || !is_seen(each, &observed[ZEROS])) continue;
       each->kind = NOT_NULL, each->size = 0;
     }
     observing->all[kept++] = *each;
