@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.driver.FlagPaths;
 
 /**
  * Where results were generated, so that the files of their program are found again, by the names

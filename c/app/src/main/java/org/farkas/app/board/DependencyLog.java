@@ -10,12 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
+import org.farkas.frontend.clang.driver.MakeRules;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,9 +23,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class DependencyLog {
-  /** A word of a rule for make, in which a backslash escapes a blank. */
-  private static final Pattern WORD = Pattern.compile("(?:\\\\.|[^\\s\\\\])++");
-
   /** What gcc reports. It cannot report both. */
   public enum Scope {
     ALL_HEADERS("SUNPRO_DEPENDENCIES"),
@@ -57,19 +53,9 @@ public final class DependencyLog {
       environment.put(scope.variable, rules.toString());
     }
     ToolRun step = BuildStep.run(command, folder, environment, budget);
-    prerequisites(take(rules)).forEach(each -> add(folder, each));
+    MakeRules.prerequisites(take(rules)).forEach(each -> add(folder, each));
     take(lines).lines().forEach(each -> add(folder, each));
     return step;
-  }
-
-  /** The files that rules for make depend on. */
-  public static List<String> prerequisites(String rules) {
-    return WORD.matcher(rules)
-        .results()
-        .map(MatchResult::group)
-        .filter(word -> !word.endsWith(":"))
-        .map(word -> word.replaceAll("\\\\([ #])", "$1").replace("$$", "$"))
-        .toList();
   }
 
   /** Adds a file, if there is one of this name. */

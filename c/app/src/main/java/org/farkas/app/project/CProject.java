@@ -104,7 +104,7 @@ public final class CProject implements Project, AutoCloseable {
   private List<SuiteBuild> libraryBuilds = List.of();
 
   private final Optional<Measurement> measurement;
-  private final List<ModuleSource> chosen;
+  final List<ModuleSource> chosen;
   final List<ModuleSource> all;
   private List<CModule> modules;
   private @Nullable StoredModules stored;

@@ -56,7 +56,7 @@ final class HeaderLibrary {
     try (Stream<Path> all = Files.walk(folder, NEIGHBOUR_DEPTH)) {
       return all.limit(MOST_NEIGHBOURS)
           .map(folder::relativize)
-          .filter(each -> !each.toString().contains(HeaderHosts.FOLDER))
+          .filter(each -> !HeaderHosts.isHost(each))
           .toList();
     } catch (IOException | UncheckedIOException _) {
       return List.of();
@@ -102,9 +102,7 @@ final class HeaderLibrary {
   static List<ModuleSource> hosts(ProjectSources sources, List<Path> headers, OutputFolder out) {
     Path root = sources.root();
     List<Path> files =
-        IncludeGraph.files(root).stream()
-            .filter(each -> !each.toString().contains(HeaderHosts.FOLDER))
-            .toList();
+        IncludeGraph.files(root).stream().filter(each -> !HeaderHosts.isHost(each)).toList();
     IncludeGraph graph = new IncludeGraph(root, files);
     HeaderHosts hosts = new HeaderHosts(root, Set.copyOf(headers)::contains);
     Map<Path, ModuleSource> built = new HashMap<>();

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.committed.RecordFile;
+import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.app.project.library.Libraries;
 import org.farkas.app.project.library.LibraryContext;
 import org.farkas.app.project.library.LibraryOptions;
@@ -23,6 +24,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Gives the files of a project to the library search. */
@@ -61,11 +63,17 @@ final class ProjectLibraries {
             .isEmpty();
   }
 
-  /** The files of the project, and those that the user links them with. */
+  /**
+   * The files of the project, the hosts of C++ headers, and the files that the user links them
+   * with.
+   */
   private static Map<Path, ModuleSource> linkable(CProject project) {
     Map<Path, ModuleSource> all = new LinkedHashMap<>();
     project.all.stream()
         .filter(it -> project.tree.isEmpty() || project.inventory.isLinkable(it))
+        .forEach(it -> all.put(it.file(), it));
+    project.chosen.stream()
+        .filter(it -> HeaderHosts.isHost(it.file()) && Language.of(it.file()) == Language.CPP)
         .forEach(it -> all.put(it.file(), it));
     for (ModuleSource each : List.copyOf(all.values())) {
       new ModuleRequest(project, each, project.optionsOf.apply(project.root().resolve(each.file())))
@@ -98,7 +106,7 @@ final class ProjectLibraries {
     Predicate<Path> measured =
         file -> {
           Path own = project.layout.relative(file);
-          return project.filter.takes(own) || project.isOwnHeader(own);
+          return project.filter.takes(own) || project.isOwnHeader(own) || HeaderHosts.isHost(own);
         };
     Map<Path, ModuleOptions> known = new ConcurrentHashMap<>();
     return new LibraryContext(

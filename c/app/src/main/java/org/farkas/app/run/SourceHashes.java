@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.board.BuildStep;
-import org.farkas.app.board.DependencyLog;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.frontend.clang.driver.MakeRules;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.Outline;
 import org.jspecify.annotations.NullMarked;
@@ -68,9 +68,7 @@ final class SourceHashes {
     }
     command.addAll(List.of("-w", "-fno-caret-diagnostics", "-MM", "-MG", part.source()));
     String rule = BuildStep.run(command, tests, budget).output();
-    return DependencyLog.prerequisites(rule).stream()
-        .map(tests::resolve)
-        .filter(Files::isRegularFile);
+    return MakeRules.prerequisites(rule).stream().map(tests::resolve).filter(Files::isRegularFile);
   }
 
   /**

@@ -65,13 +65,17 @@ public record HeaderDeclarations(
   }
 
   public static HeaderDeclarations read(Path file, List<String> flags) throws IOException {
-    return parsed(file, Language.C, flags, HeaderDeclarations::of);
+    return parsed(file, Language.C, flags, /* withBodies= */ true, HeaderDeclarations::of);
   }
 
   /** Lets a function read a file, which may have errors. */
   @SuppressWarnings("LockOnNonEnclosingClassLiteral") // that lock lets one file be read at a time
   public static <T> T parsed(
-      Path file, Language language, List<String> flags, Function<TranslationUnit, T> reader)
+      Path file,
+      Language language,
+      List<String> flags,
+      boolean withBodies,
+      Function<TranslationUnit, T> reader)
       throws IOException {
     List<String> arguments = new ArrayList<>(flags);
     arguments.addAll(
@@ -83,7 +87,10 @@ public record HeaderDeclarations(
       return LargeStack.call(
           () -> {
             try (PointerScope _ = new PointerScope();
-                TranslationUnit unit = TranslationUnit.parse(file, arguments)) {
+                TranslationUnit unit =
+                    withBodies
+                        ? TranslationUnit.parse(file, arguments)
+                        : TranslationUnit.parseDeclarations(file, arguments)) {
               return QueryCache.during(() -> reader.apply(unit));
             }
           });

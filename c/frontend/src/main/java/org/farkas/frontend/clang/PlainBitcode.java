@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FrontEndPass;
@@ -18,6 +17,7 @@ import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.frontend.clang.driver.MakeRules;
 import org.farkas.ir.Module;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
@@ -32,7 +32,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record PlainBitcode(
     Path bitcode, BitcodeSymbols symbols, List<Path> files, List<String> flags) {
-  private static final Pattern FILE_NAME = Pattern.compile("(?:\\\\[ #]|[^\\s\\\\])++");
 
   /**
    * Compiles a file.
@@ -100,11 +99,8 @@ public record PlainBitcode(
   }
 
   private static List<Path> prerequisites(Path rule) throws IOException {
-    return FILE_NAME
-        .matcher(new String(Files.readAllBytes(rule), StandardCharsets.UTF_8))
-        .results()
-        .skip(1)
-        .map(each -> each.group().replace("\\", "").replace("$$", "$"))
+    return MakeRules.prerequisites(new String(Files.readAllBytes(rule), StandardCharsets.UTF_8))
+        .stream()
         .map(name -> Path.of(name).toAbsolutePath().normalize())
         .toList();
   }

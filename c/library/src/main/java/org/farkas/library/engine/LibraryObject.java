@@ -10,12 +10,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.MeasuredSource;
@@ -39,6 +42,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record LibraryObject(
     Path object, Optional<Marked> marked, SymbolTable.Linkage symbols, long millis) {
+  private static final String CHECKED = "checked.o";
+
   /** A trap would not tell a null pointer from a misaligned one. */
   private static final List<String> CHECKS =
       List.of(
@@ -129,15 +134,25 @@ public record LibraryObject(
       throws IOException {
     Path file = scratch.resolve("marked" + ending(source));
     Files.writeString(file, marked.text(source), StandardCharsets.ISO_8859_1);
-    LibraryObject plain = of(file, flagsOf(source), scratch);
+    LibraryObject plain =
+        source.language() == Language.C
+            ? of(file, flagsOf(source), scratch)
+            : of(
+                expanded(
+                    file,
+                    flagsOf(source),
+                    ofCpp(scratch),
+                    scratch.resolve(CHECKED),
+                    NativeBuild.CPP_TIMEOUT_MILLIS),
+                scratch.resolve(CHECKED));
     return new LibraryObject(plain.object, Optional.of(marked), plain.symbols, plain.millis);
   }
 
   /** The flags for C++. The search resets the variables by their sections. */
   static List<String> ofCpp(Path scratch) throws IOException {
     List<String> flags = new ArrayList<>(OF_LIBRARY);
-    for (Map.Entry<String, String> each : IGNORED.entrySet()) {
-      Path list = Files.createTempFile(scratch, "ignored", ".txt");
+    for (Map.Entry<String, String> each : new TreeMap<>(IGNORED).entrySet()) {
+      Path list = scratch.resolve(each.getKey().replaceAll("\\W", ""));
       flags.add(each.getKey() + Files.writeString(list, each.getValue()));
     }
     flags.addAll(List.of("-fdata-sections", "-ferror-limit=0", "-x", "c++"));
@@ -155,18 +170,23 @@ public record LibraryObject(
   /** A file without marks. */
   public static LibraryObject of(Path file, List<String> flags, Path scratch) throws IOException {
     if (Language.of(file) == Language.CPP) {
-      return compile(file, flags, ofCpp(scratch), scratch.resolve("checked.o"));
+      return compile(file, flags, ofCpp(scratch), scratch.resolve(CHECKED));
     }
     List<String> all = Stream.concat(flags.stream(), OF_LIBRARY.stream()).toList();
     Path code = scratch.resolve("checked.ll");
-    run(file, all, List.of("-x", "c", "-S", "-emit-llvm", "-Xclang", "-disable-llvm-passes"), code);
+    require(
+        run(
+            file,
+            all,
+            List.of("-x", "c", "-S", "-emit-llvm", "-Xclang", "-disable-llvm-passes"),
+            code));
     Files.writeString(
         code,
         NULL_PLUS_ZERO
             .matcher(Files.readString(code, StandardCharsets.ISO_8859_1))
             .replaceAll(" = and i1 "),
         StandardCharsets.ISO_8859_1);
-    return compile(code, all, List.of(), scratch.resolve("checked.o"));
+    return compile(code, all, List.of(), scratch.resolve(CHECKED));
   }
 
   /**
@@ -188,12 +208,13 @@ public record LibraryObject(
     while (!time.over()) {
       Files.writeString(file, text.forSuites(), StandardCharsets.ISO_8859_1);
       ToolRun run =
-          clang(
-              file,
-              flagsOf(source),
-              OF_MUTANTS,
-              object,
-              Math.min(time.remainingMillis(), NativeBuild.TIMEOUT_MILLIS));
+          expanded(
+                  file,
+                  flagsOf(source),
+                  OF_MUTANTS,
+                  object,
+                  Math.min(time.remainingMillis(), NativeBuild.TIMEOUT_MILLIS))
+              .run();
       if (run.succeeded()) {
         return Optional.of(object);
       } else if (!text.dropRefused(run.output())) {
@@ -207,13 +228,13 @@ public record LibraryObject(
 
   /** What clang says of a file that does not compile; else empty. */
   public static String errorsOf(Path file, List<String> flags) {
+    Path object = file.resolveSibling("none.o");
     ToolRun run =
         clang(
-            file,
-            flags,
-            List.of("-fsyntax-only", "-ferror-limit=0"),
-            file.resolveSibling("none.o"),
-            NativeBuild.CPP_TIMEOUT_MILLIS);
+                command(file, flags, List.of("-fsyntax-only", "-ferror-limit=0"), object),
+                object,
+                NativeBuild.CPP_TIMEOUT_MILLIS)
+            .apply(List.of());
     return run.succeeded() ? "" : run.output() + "\n";
   }
 
@@ -236,40 +257,79 @@ public record LibraryObject(
 
   private static LibraryObject compile(
       Path file, List<String> flags, List<String> last, Path object) throws IOException {
-    long start = System.nanoTime();
-    run(file, flags, last, object);
-    return new LibraryObject(
-        object,
-        Optional.empty(),
-        SymbolTable.linkageOf(object),
-        (System.nanoTime() - start) / 1_000_000);
+    return of(run(file, flags, last, object), object);
   }
 
-  private static void run(Path file, List<String> flags, List<String> last, Path object) {
-    LibraryProgram.require(
+  private static LibraryObject of(ObjectCache.Compiled compiled, Path object) throws IOException {
+    require(compiled);
+    return new LibraryObject(
+        object, Optional.empty(), SymbolTable.linkageOf(object), compiled.millis());
+  }
+
+  private static void require(ObjectCache.Compiled compiled) {
+    LibraryProgram.require(compiled.run(), "it does not compile with sanitizers");
+  }
+
+  private static ObjectCache.Compiled run(
+      Path file, List<String> flags, List<String> last, Path object) {
+    return ObjectCache.Compiled.by(
         clang(
-            file,
-            flags,
-            last,
+            command(file, flags, last, object),
             object,
             Language.of(file) == Language.CPP
                 ? NativeBuild.CPP_TIMEOUT_MILLIS
                 : NativeBuild.TIMEOUT_MILLIS),
-        "it does not compile with sanitizers");
+        List.of());
   }
 
-  static ToolRun clang(
+  /**
+   * Compiles a text that already holds the code of the project's headers. In C++, an earlier run
+   * may have its object.
+   */
+  static ObjectCache.Compiled expanded(
       Path file, List<String> flags, List<String> last, Path object, long timeoutMillis) {
-    List<String> command = new ArrayList<>(List.of(ClangTools.unpacked().clang().toString()));
-    Stream.of(
+    List<String> command = command(file, flags, last, object);
+    Function<List<String>, ToolRun> compiler = clang(command, object, timeoutMillis);
+    if (Language.of(file) == Language.C) {
+      return ObjectCache.Compiled.by(compiler, List.of());
+    }
+    // Each run has other scratch folders. The text names that of its batch.
+    Pattern scratch =
+        Pattern.compile(Pattern.quote(object.resolveSibling("..").normalize() + "/") + "[^/]+/");
+    List<String> identity =
+        Stream.of(
+                command,
+                IGNORED.values().stream().sorted().toList(),
+                List.of(ProjectFiles.text(file, StandardCharsets.ISO_8859_1)))
+            .flatMap(List::stream)
+            .map(it -> scratch.matcher(it).replaceAll(""))
+            .toList();
+    return ObjectCache.ofUser().compile(identity, Path.of("").toAbsolutePath(), object, compiler);
+  }
+
+  private static List<String> command(
+      Path file, List<String> flags, List<String> last, Path object) {
+    return Stream.of(
+            List.of(ClangTools.unpacked().clang().toString()),
             flags,
             BuildSettings.SEMANTICS_FLAGS,
             CHECKS,
             last,
             List.of("-c", file.toString(), "-o", object.toString()))
-        .forEach(command::addAll);
-    try (var _ = Activity.COMPILERS.start()) {
-      return ToolRun.run(command, Path.of(object + ".log"), timeoutMillis);
-    }
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Runs a command with further flags. */
+  private static Function<List<String>, ToolRun> clang(
+      List<String> command, Path object, long timeoutMillis) {
+    return more -> {
+      try (var _ = Activity.COMPILERS.start()) {
+        return ToolRun.run(
+            Stream.concat(command.stream(), more.stream()).toList(),
+            Path.of(object + ".log"),
+            timeoutMillis);
+      }
+    };
   }
 }

@@ -47,23 +47,20 @@ public record ThunkObject(LibraryObject object, LibraryApi api) {
       LibraryApi api = LibraryApi.of(left, examples);
       CppThunks thunks = new CppThunks(api, left, !headers.flags.contains("-fno-exceptions"));
       Files.writeString(file, headers.text + thunks.text(), StandardCharsets.ISO_8859_1);
-      long start = System.nanoTime();
-      ToolRun run =
-          LibraryObject.clang(
+      ObjectCache.Compiled compiled =
+          LibraryObject.expanded(
               file,
               headers.flags,
               LibraryObject.ofCpp(scratch),
               object,
               NativeBuild.CPP_TIMEOUT_MILLIS);
+      ToolRun run = compiled.run();
       Set<CppInterface.Call> blamed = run.succeeded() ? Set.of() : thunks.blamed(run.output());
       if (blamed.isEmpty() || round == MAX_ROUNDS) {
         LibraryProgram.require(run, "the calls of its headers do not compile");
         return new ThunkObject(
             new LibraryObject(
-                object,
-                headers.marked,
-                SymbolTable.linkageOf(object),
-                (System.nanoTime() - start) / 1_000_000),
+                object, headers.marked, SymbolTable.linkageOf(object), compiled.millis()),
             api);
       }
       DebugLog.log(

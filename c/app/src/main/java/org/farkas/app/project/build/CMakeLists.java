@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.FlagPaths;
 import org.farkas.emit.request.AccessHooks;
+import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 

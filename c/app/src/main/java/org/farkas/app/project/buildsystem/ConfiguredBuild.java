@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.farkas.app.FlagPaths;
 import org.farkas.app.project.sources.CompilationDatabase;
 import org.farkas.app.project.sources.GeneratedHeaders;
 import org.farkas.app.project.sources.SourceFile;
 import org.farkas.base.Executables;
+import org.farkas.frontend.clang.driver.FlagPaths;
 import org.jspecify.annotations.NullMarked;
 
 /** A build system that describes a project without compiling it. */

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
@@ -24,6 +25,7 @@ import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.HeaderDeclarations;
 import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
 import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.PlainTypes;
@@ -31,6 +33,7 @@ import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.SupportText;
 import org.farkas.library.text.TestStatements;
@@ -299,6 +302,27 @@ final class CLibrary extends OpenLibrary {
         LibraryObject.compile(file, flagsOfCalls(), file.resolveSibling("calls.o")).object(),
         program.meter(_ -> true),
         toolchain);
+  }
+
+  @Override
+  List<String> plainObjects(Draft suite) {
+    List<SuiteBuild.Part> parts =
+        suite.build().parts().stream()
+            .filter(it -> !suite.build().ownParts().contains(it))
+            .toList();
+    try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""))) {
+      OutputFolder folder = new OutputFolder(beside.path(), "", true);
+      suite
+          .others()
+          .forEach(it -> folder.store(new OutputFile(Draft.name(it), it.content(), false)));
+      try (PlainObjects objects =
+          compile(
+              suite.build(),
+              parts.stream().map(it -> new PlainObjects.Source(it, List.of())).toList(),
+              beside.path())) {
+        return objects.of(parts);
+      }
+    }
   }
 
   private List<String> flagsOfCalls() {

@@ -66,6 +66,7 @@ record CppHeaders(List<Path> headers, CppInterface declared) {
               includes(headers, it -> it),
               flags,
               Set.copyOf(headers)::contains,
+              context.sources().measured(),
               texts.callers(),
               context.newFolder());
       if (read.error().isEmpty()) {

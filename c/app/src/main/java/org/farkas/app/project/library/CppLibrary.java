@@ -14,9 +14,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
 import org.farkas.base.Shell;
 import org.farkas.emit.frameworks.CatchStyle;
@@ -32,6 +34,7 @@ import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.engine.ThunkObject;
 import org.farkas.library.text.CppStatements;
 import org.farkas.library.text.CppSupport;
@@ -49,14 +52,19 @@ final class CppLibrary extends OpenLibrary {
   /** To compile the tests that one call leads to. */
   private static final long MILLIS_PER_CALL = 35;
 
+  /** The same for one slot, where few calls lead to much code. */
+  private static final long MILLIS_PER_SLOT = 6;
+
   private final CppHeaders exposed;
   private final UsageExamples examples;
   private final ThunkObject thunks;
   private final LibraryProgram program;
   private final LinkedCppSuite suite;
+  private final List<String> plainObjects;
 
   /**
-   * Reads the headers, and compiles their thunks.
+   * Reads the headers, and compiles their thunks. Meanwhile, other processors compile the sources
+   * for the trial.
    *
    * @param own the first is a C++ file
    * @param storedFramework that of the committed suite
@@ -70,69 +78,69 @@ final class CppLibrary extends OpenLibrary {
       LibraryContext context)
       throws IOException {
     super(unit, own, context);
-    List<String> flags = forTests(LibraryFile.checkedFlags(own.getFirst().source(), context));
-    this.exposed =
-        CppHeaders.of(
-            own,
-            fixtures.stream().map(LibraryOptions.Fixture::file).toList(),
-            flagsOfCalls(),
-            texts,
-            context);
-    files.removeIf(it -> exposed.headers().contains(context.root().resolve(it.source().file())));
-    CppInterface declared = withFixtures(exposed.declared(), fixtures);
-    this.examples =
-        new UsageExamples(
-            declared.calls().stream()
-                .map(CppInterface.Call::simpleName)
-                .collect(Collectors.toSet()),
-            declared.constants().keySet());
-    texts.callers().forEach(examples::read);
-    Path headers =
-        Files.writeString(context.newFolder().resolve("headers.cpp"), exposed.preamble(it -> it));
-    Optional<MeasuredSource> measured =
-        MeasuredSource.read(
+    try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
+        Background<Optional<TestFramework>> framework =
+            Background.start("framework", () -> framework(storedFramework));
+        PlainObjects plain =
+            compile(build(unit + ".cpp", List.of(), List.of()), plainSources(), beside.path())) {
+      this.exposed =
+          CppHeaders.of(
+              own,
+              fixtures.stream().map(LibraryOptions.Fixture::file).toList(),
+              flagsOfCalls(),
+              texts,
+              context);
+      files.removeIf(it -> exposed.headers().contains(context.root().resolve(it.source().file())));
+      CppInterface declared = withFixtures(exposed.declared(), fixtures);
+      this.examples =
+          new UsageExamples(
+              declared.calls().stream()
+                  .map(CppInterface.Call::simpleName)
+                  .collect(Collectors.toSet()),
+              declared.constants().keySet());
+      texts.callers().forEach(examples::read);
+      this.thunks =
+          ThunkObject.compile(
+              declared.without(restricted(declared)), examples, headers(), context.newFolder());
+      List<LibraryObject> objects =
+          Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
+              .toList();
+      Map<String, String> replacements = Externals.ofCpp(objects);
+      this.program = new LibraryProgram(objects, replacements, Language.CPP, context.newFolder());
+      Set<String> ofSources = new TreeSet<>(replacements.keySet());
+      ofSources.removeIf(
+          it -> files.stream().noneMatch(file -> file.symbols().needed().contains(it)));
+      this.suite =
+          new LinkedCppSuite(
+              unit,
+              framework.result(),
+              exposed.preamble(context.tests()::relativize),
+              program.undefined(ofSources, linkFlags(), toolchain));
+      DebugLog.log(
+          "%s has %d operations from %d headers; it calls %s",
+          unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
+      this.plainObjects = plain.of(sources());
+    }
+  }
+
+  /** The public headers with the marks of their decisions. */
+  private ThunkObject.Headers headers() throws IOException {
+    String includes = exposed.preamble(it -> it);
+    int firstSlot = super.marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
+    return MeasuredSource.read(
             new MeasuredSource.Request(
-                headers,
+                Files.writeString(context.newFolder().resolve("headers.cpp"), includes),
                 Language.CPP,
-                flags,
+                forTests(LibraryFile.checkedFlags(own.getFirst().source(), context)),
                 options.criterion().onRequest(),
                 context.sources().measured(),
                 false),
-            context.newFolder());
-    int firstSlot = super.marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
-    this.thunks =
-        ThunkObject.compile(
-            declared.without(restricted(declared)),
-            examples,
-            measured
-                .map(
-                    it ->
-                        ThunkObject.Headers.marked(
-                            it,
-                            new LibraryObject.Marked(
-                                it.model(), new HitMarks(it.model()), firstSlot)))
-                .orElseGet(
-                    () ->
-                        new ThunkObject.Headers(
-                            exposed.preamble(it -> it), flagsOfCalls(), Optional.empty())),
-            context.newFolder());
-    List<LibraryObject> objects =
-        Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
-            .toList();
-    Map<String, String> replacements = Externals.ofCpp(objects);
-    this.program = new LibraryProgram(objects, replacements, Language.CPP, context.newFolder());
-    Set<String> ofSources = new TreeSet<>(replacements.keySet());
-    ofSources.removeIf(
-        it -> files.stream().noneMatch(file -> file.symbols().needed().contains(it)));
-    this.suite =
-        new LinkedCppSuite(
-            unit,
-            framework(storedFramework),
-            exposed.preamble(context.tests()::relativize),
-            program.undefined(ofSources, linkFlags(), toolchain));
-    DebugLog.log(
-        "%s has %d operations from %d headers; it calls %s",
-        unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
+            context.newFolder())
+        .map(
+            it ->
+                ThunkObject.Headers.marked(
+                    it, new LibraryObject.Marked(it.model(), new HitMarks(it.model()), firstSlot)))
+        .orElseGet(() -> new ThunkObject.Headers(includes, flagsOfCalls(), Optional.empty()));
   }
 
   private static CppInterface withFixtures(
@@ -198,7 +206,10 @@ final class CppLibrary extends OpenLibrary {
 
   /** About how long the trial of a new suite takes, from the time for the thunks. */
   long trialMillis() {
-    return 2 * thunks.object().millis() + MILLIS_PER_CALL * api().operations().size();
+    return 2 * thunks.object().millis()
+        + Math.max(
+            MILLIS_PER_CALL * api().operations().size(),
+            MILLIS_PER_SLOT * marks().mapToInt(it -> it.marks().slots()).sum());
   }
 
   @Override
@@ -254,13 +265,44 @@ final class CppLibrary extends OpenLibrary {
   }
 
   private List<SuiteBuild.Part> sources() {
-    List<SuiteBuild.Part> parts = new ArrayList<>();
+    return plainSources().stream().map(PlainObjects.Source::part).toList();
+  }
+
+  /** A new header may hide one that a stored object has read, so their paths are compared. */
+  private List<PlainObjects.Source> plainSources() {
+    List<PlainObjects.Source> sources = new ArrayList<>();
     for (LibraryFile each : files) {
       List<String> flags = new ArrayList<>(suiteFlags(each));
       flags.addAll(each.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
-      each.sources().forEach(it -> parts.add(new SuiteBuild.Part(pathOf(it), flags)));
+      List<String> identity =
+          each.measured().isEmpty()
+              ? List.of()
+              : List.of(
+                  context.tests().toString(),
+                  each.flags().toolchain().identity(),
+                  each.headers().toString());
+      each.sources()
+          .forEach(
+              it ->
+                  sources.add(
+                      new PlainObjects.Source(new SuiteBuild.Part(pathOf(it), flags), identity)));
     }
-    return parts;
+    return sources;
+  }
+
+  @Override
+  List<String> plainObjects(Draft draft) {
+    return plainObjects;
+  }
+
+  private SuiteBuild build(String file, List<String> more, List<String> libraries) {
+    return SuiteBuild.ofCpp(
+            file,
+            Stream.concat(forTests(suiteFlags(own.getFirst())).stream(), more.stream()).toList(),
+            sources(),
+            Stream.concat(libraries.stream(), linkFlags().stream()).toList(),
+            false)
+        .with(toolchain);
   }
 
   @Override
@@ -268,16 +310,10 @@ final class CppLibrary extends OpenLibrary {
     List<LinkedCppSuite.Body> bodies = bodies(tests);
     return new Draft(
         new SuiteText(Map.of(suite.fileName(), asBytes(suite.text(bodies, support(bodies))))),
-        SuiteBuild.ofCpp(
-                suite.fileName(),
-                Stream.concat(
-                        forTests(suiteFlags(own.getFirst())).stream(),
-                        suite.catchStyle().map(CatchStyle::flag).stream())
-                    .toList(),
-                sources(),
-                Stream.concat(suite.libraries().stream(), linkFlags().stream()).toList(),
-                false)
-            .with(toolchain),
+        build(
+            suite.fileName(),
+            suite.catchStyle().map(CatchStyle::flag).stream().toList(),
+            suite.libraries()),
         List.of());
   }
 

@@ -9,11 +9,15 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.Budget;
+import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.text.CLexer;
@@ -38,8 +42,12 @@ record FileBatches(LibraryContext context) {
       Pattern.compile(
           "(?m)^\\h*#\\h*(undef|pragma\\h+(pack|GCC\\h+(optimize|target)))|\\bmain\\s*\\(");
 
-  /** The batches of some files, in any language. */
-  List<List<ModuleSource>> of(List<ModuleSource> sources) {
+  /**
+   * The batches of some files, in any language.
+   *
+   * @param check limits the time for which clang checks one batch
+   */
+  List<List<ModuleSource>> of(List<ModuleSource> sources, Supplier<Optional<Budget>> check) {
     Map<Object, List<ModuleSource>> alike = new LinkedHashMap<>();
     for (ModuleSource each : sources) {
       boolean joins = Language.of(each.file()) == Language.CPP && !standsAlone(each);
@@ -54,7 +62,9 @@ record FileBatches(LibraryContext context) {
           .add(each);
     }
     return context
-        .map(alike.values().stream().flatMap(it -> parts(it).stream()).toList(), this::compiling)
+        .map(
+            alike.values().stream().flatMap(it -> parts(it).stream()).toList(),
+            it -> compiling(it, check))
         .stream()
         .flatMap(List::stream)
         .toList();
@@ -73,13 +83,19 @@ record FileBatches(LibraryContext context) {
   }
 
   /** Takes out the files that do not compile after the others. */
-  private List<List<ModuleSource>> compiling(List<ModuleSource> files) throws IOException {
+  private List<List<ModuleSource>> compiling(
+      List<ModuleSource> files, Supplier<Optional<Budget>> check) throws IOException {
     List<List<ModuleSource>> all = new ArrayList<>();
     List<ModuleSource> left = files;
     for (int round = 0; round < MAX_ROUNDS && left.size() > 1; round++) {
-      String errors =
-          LibraryObject.errorsOf(
-              file(left), LibraryFile.flags(left.getFirst(), context).original());
+      Path batch = file(left);
+      List<String> flags = LibraryFile.flags(left.getFirst(), context).original();
+      String errors;
+      try {
+        errors = Deadline.within(check.get(), () -> LibraryObject.errorsOf(batch, flags));
+      } catch (Deadline.Passed _) {
+        throw LibraryFile.tooSlow();
+      }
       Map<Boolean, List<ModuleSource>> blamed =
           left.stream().collect(Collectors.partitioningBy(it -> isBlamed(it, errors)));
       if (errors.isEmpty()) {

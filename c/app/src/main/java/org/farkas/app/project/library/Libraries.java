@@ -44,6 +44,9 @@ public final class Libraries {
   private static final long DEFAULT_MILLIS = 60_000;
   private static final long LEAST_COMPILE_MILLIS = 20_000;
 
+  /** The later builds of a C++ library take about twice as long as its first compilation. */
+  private static final double CPP_COMPILE_SHARE = 1.0 / 3;
+
   private final LibraryContext context;
   private final LibraryOptions wishes;
   private final Set<String> taken;
@@ -165,15 +168,18 @@ public final class Libraries {
       return;
     }
     context.user().status("library", "testing through the public interface");
-    Budget compiling =
+    Optional<Budget> compiling =
         hurries() && unjudged.isEmpty()
-            ? context
-                .whole()
-                .slice(
-                    Math.max(
-                        Math.min(millis, options.totalMillis().orElse(0) / 2),
-                        LEAST_COMPILE_MILLIS))
-            : context.whole();
+            ? Optional.of(
+                context
+                    .whole()
+                    .slice(
+                        Math.max(
+                            ofCpp.size() > ofC.size()
+                                ? (long) (CPP_COMPILE_SHARE * options.totalMillis().orElse(0))
+                                : millis,
+                            LEAST_COMPILE_MILLIS)))
+            : Optional.empty();
     List<LibraryFile> files = LibraryFile.of(ofC, 0, context, compiling);
     List<LibraryFile> cppFiles = new ArrayList<>();
     if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {

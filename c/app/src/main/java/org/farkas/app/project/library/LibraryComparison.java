@@ -76,7 +76,8 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
     if (context.isForThisMachine(sources)) {
       for (List<LibraryFile> group :
           LibraryGroups.of(
-                  LibraryFile.of(sources, 0, context, context.whole()), context.sources().targets())
+                  LibraryFile.of(sources, 0, context, Optional.empty()),
+                  context.sources().targets())
               .values()) {
         if (group.stream()
             .anyMatch(it -> !Collections.disjoint(it.symbols().defined(), functions))) {

@@ -10,14 +10,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.farkas.app.FlagPaths;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Activity;
 import org.farkas.base.Budget;
+import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.frontend.clang.instrument.HitMarks;
 import org.farkas.frontend.clang.text.LineMarkers;
 import org.farkas.library.engine.LibraryObject;
@@ -40,11 +41,29 @@ record LibraryFile(
     Optional<MeasuredSource> measured,
     LibraryObject compiled) {
 
-  /** Compiles each file once. Their slots start at some number. */
+  /**
+   * Reading and compiling a C++ library takes about seven times as long as the check of one batch.
+   */
+  private static final int CHECKS_IN_COMPILE_TIME = 7;
+
+  private static final long LEAST_CHECK_MILLIS = 5_000;
+
+  /**
+   * Compiles each file once. Their slots start at some number.
+   *
+   * @param limit after it, the library is given up
+   */
   static List<LibraryFile> of(
-      List<ModuleSource> sources, int firstSlot, LibraryContext context, Budget time) {
+      List<ModuleSource> sources, int firstSlot, LibraryContext context, Optional<Budget> limit) {
+    Budget time = limit.orElse(context.whole());
+    long checkMillis =
+        Math.max(LEAST_CHECK_MILLIS, time.remainingMillis() / CHECKS_IN_COMPILE_TIME);
     List<Read> read =
-        context.map(new FileBatches(context).of(sources), it -> read(it, context, time)).stream()
+        context
+            .map(
+                new FileBatches(context).of(sources, () -> limit.map(it -> it.slice(checkMillis))),
+                it -> read(it, context, time))
+            .stream()
             .flatMap(List::stream)
             .toList();
     List<Optional<LibraryObject.Marked>> marks = new ArrayList<>();
@@ -56,22 +75,27 @@ record LibraryFile(
           each.text.map(
               it -> new LibraryObject.Marked(it.model(), new HitMarks(it.model()), first)));
     }
-    return context.map(
-        IntStream.range(0, read.size()).boxed().toList(),
-        i -> {
-          requireTime(time);
-          List<ModuleSource> batch = read.get(i).batch;
-          if (read.get(i).text.isEmpty()) {
-            return unmarked(batch.getFirst(), context);
-          }
-          MeasuredSource text = read.get(i).text.orElseThrow();
-          return new LibraryFile(
-              batch,
-              flags(batch.getFirst(), context),
-              headersIn(text.text()),
-              Optional.of(text),
-              LibraryObject.of(text, marks.get(i).orElseThrow(), context.newFolder()));
-        });
+    List<LibraryFile> files =
+        context.map(
+            IntStream.range(0, read.size()).boxed().toList(),
+            i -> {
+              requireTime(time);
+              List<ModuleSource> batch = read.get(i).batch;
+              if (read.get(i).text.isEmpty()) {
+                return unmarked(batch.getFirst(), context);
+              }
+              MeasuredSource text = read.get(i).text.orElseThrow();
+              return new LibraryFile(
+                  batch,
+                  flags(batch.getFirst(), context),
+                  headersIn(text.text()),
+                  Optional.of(text),
+                  LibraryObject.of(text, marks.get(i).orElseThrow(), context.newFolder()));
+            });
+    if (files.stream().anyMatch(it -> it.language() == Language.CPP)) {
+      requireTime(time); // most of its builds are still to come
+    }
+    return files;
   }
 
   /** The text is empty for a single file in which nothing is measured. */
@@ -113,9 +137,13 @@ record LibraryFile(
 
   private static void requireTime(Budget time) {
     if (time.over()) {
-      throw LibraryProgram.failure(
-          "compiling it takes too much of --total-budget; give it more, with --library on");
+      throw tooSlow();
     }
+  }
+
+  static DiagnosticException tooSlow() {
+    return LibraryProgram.failure(
+        "compiling it takes too much of --total-budget; give it more, with --library on");
   }
 
   static LibraryFile unmarked(ModuleSource source, LibraryContext context) throws IOException {

@@ -8,26 +8,18 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.BuildErrors;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
-import org.farkas.base.ToolRun;
-import org.farkas.frontend.clang.driver.BuildToolchain;
-import org.farkas.job.output.OutputFile;
-import org.farkas.job.output.OutputFolder;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryProgram;
-import org.farkas.replay.trial.SuiteBuild;
-import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.report.TestOutcome;
 import org.jspecify.annotations.NullMarked;
 
@@ -66,54 +58,10 @@ final class LibraryTrial {
     }
   }
 
-  /** Compiles the plain sources as the build of a suite does. */
   LibraryTrial(OpenLibrary library, Draft suite) {
     this.library = library;
     this.context = library.context;
-    BuildToolchain toolchain = library.toolchain;
-    SuiteBuild build = suite.build();
-    try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""))) {
-      suite
-          .others()
-          .forEach(
-              it ->
-                  new OutputFolder(beside.path(), "", true)
-                      .store(new OutputFile(Draft.name(it), it.content(), false)));
-      SuiteCompiler compiler =
-          new SuiteCompiler(
-              language -> {
-                BuildToolchain own =
-                    library.files.stream()
-                        .filter(it -> it.language() == language)
-                        .map(it -> it.flags().toolchain())
-                        .findFirst()
-                        .orElse(toolchain);
-                return own.command(own.gcc().orElseGet(own::clang).toString(), List.of());
-              },
-              Optional.of(toolchain),
-              build,
-              SuiteCompiler.Variant.PLAIN,
-              beside.path(),
-              context.scratch());
-      this.plainObjects =
-          context.map(
-              build.parts().stream().filter(it -> !build.ownParts().contains(it)).toList(),
-              part -> {
-                String object = context.newFolder().resolve("plain.o").toString();
-                Function<String, ToolRun> compile =
-                    flag ->
-                        SuiteCompiler.run(
-                            compiler.command(part, List.of(flag, "-w", "-c", "-o", object)),
-                            beside.path(),
-                            context.scratch());
-                // The pattern shows uninitialised locals that the search has missed. Old compilers
-                // lack it.
-                if (!compile.apply("-ftrivial-auto-var-init=pattern").succeeded()) {
-                  LibraryProgram.require(compile.apply("-w"), "it does not compile");
-                }
-                return object;
-              });
-    }
+    this.plainObjects = library.plainObjects(suite);
   }
 
   /** A test that does not build, or that ends the program, costs only itself. */

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,7 +19,9 @@ public final class MeasuredFiles {
   void add(OpenLibrary library) {
     library.marks().forEach(it -> all.add(it.model()));
     for (LibraryFile each : library.own) {
+      // The targets of a host are those of headers, which are reported under their own names.
       each.measured()
+          .filter(_ -> !HeaderHosts.isHost(each.source().file()))
           .ifPresent(text -> each.sources().forEach(it -> byFile.put(it.file(), text.model())));
     }
   }

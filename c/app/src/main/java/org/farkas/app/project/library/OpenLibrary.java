@@ -8,17 +8,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
-import org.farkas.app.FlagPaths;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.text.LibraryTest;
+import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.scenario.Scenario;
@@ -78,6 +81,31 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
    * Whether a fault may be due to a stub, after a callback or stub has answered or without that.
    */
   abstract boolean mayBlameStubs(boolean afterCallback);
+
+  /** The objects of its files for the plain build of a suite, in their order. */
+  abstract List<String> plainObjects(Draft suite);
+
+  /** Starts to compile sources, in a folder beside the tests. */
+  final PlainObjects compile(SuiteBuild build, List<PlainObjects.Source> sources, Path folder) {
+    return new PlainObjects(
+        new SuiteCompiler(
+            language -> {
+              BuildToolchain used =
+                  own.stream()
+                      .filter(it -> it.language() == language)
+                      .map(it -> it.flags().toolchain())
+                      .findFirst()
+                      .orElse(toolchain);
+              return used.command(used.gcc().orElseGet(used::clang).toString(), List.of());
+            },
+            Optional.of(toolchain),
+            build,
+            SuiteCompiler.Variant.PLAIN,
+            folder,
+            context.scratch()),
+        sources,
+        context.options().cores());
+  }
 
   Stream<LibraryObject.Marked> marks() {
     return files.stream().flatMap(it -> it.compiled().marked().stream());

@@ -14,10 +14,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.FlagPaths;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.job.project.FileFilter;
 import org.jspecify.annotations.NullMarked;
 

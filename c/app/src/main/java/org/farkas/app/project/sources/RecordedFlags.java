@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.farkas.app.FlagPaths;
+import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.frontend.clang.driver.InstalledCompilers;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.source.language.Language;

@@ -62,6 +62,12 @@ public final class TranslationUnit implements AutoCloseable {
             ParserIndex.of(flags, 0), file, flags, CXTranslationUnit_DetailedPreprocessingRecord));
   }
 
+  /** Parses a file without its macros and the bodies of its functions, which is much quicker. */
+  public static TranslationUnit parseDeclarations(Path file, List<String> flags) {
+    return new TranslationUnit(
+        parse(ParserIndex.of(flags, 0), file, flags, CXTranslationUnit_SkipFunctionBodies));
+  }
+
   /**
    * Starts to parse a file while the caller parses another one. Macros are not recorded.
    *

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
@@ -22,12 +23,16 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Chooses instances of a function template: those that the project's tests and examples name, or
- * else those for a number and a string.
+ * else those for a number and a string, or for the durations of a point in time.
  */
 @NullMarked
 record FunctionTemplates(CallReader calls, TemplateProbes probes) {
   private static final List<String> USUAL = List.of("int", "std::string");
   private static final String FIRST_PARAMETER = "type-parameter-\\d+-0";
+  private static final Pattern TIME_POINT =
+      Pattern.compile("time_point<[^<>]*, " + FIRST_PARAMETER + ">");
+  private static final List<String> DURATIONS =
+      List.of("std::chrono::seconds", "std::chrono::nanoseconds");
 
   List<CXCursor> instances(CXCursor template, Optional<CXType> owner) {
     String name = Cursors.name(template);
@@ -45,11 +50,16 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
       return List.of();
     }
     List<String> types =
-        calls.required(template).stream().map(it -> CppNames.of(it.type())).toList();
+        calls.required(template).stream()
+            // Clang spells a dependent class without its namespace.
+            .map(
+                it ->
+                    CppNames.of(it.type()).replaceAll("(?<![\\w:])time_point<", "std::chrono::$0"))
+            .toList();
     boolean isDeduced = types.stream().anyMatch(it -> it.contains("-parameter-"));
     List<String> arguments = new ArrayList<>(probes.usedArguments(name));
     if (own.size() == 1 && (isDeduced || arguments.isEmpty())) {
-      arguments.addAll(USUAL);
+      arguments.addAll(types.stream().anyMatch(TIME_POINT.asPredicate()) ? DURATIONS : USUAL);
     }
     String callee =
         clang_getTemplateCursorKind(template) == CXCursor_FunctionDecl

@@ -81,6 +81,7 @@ public final class InterfaceReader {
 
   private final TranslationUnit unit;
   private final Predicate<Path> isPublic;
+  private final Predicate<Path> isOwn;
   private final TemplateProbes probes;
   private final ClassReader members;
   private final ValueReader values;
@@ -89,10 +90,17 @@ public final class InterfaceReader {
   private final List<Call> calls = new ArrayList<>();
   private final SequencedMap<String, Type> classes = new LinkedHashMap<>();
   private final SequencedMap<String, List<CXCursor>> functions = new LinkedHashMap<>();
-  private final Set<Path> definers = new HashSet<>();
-  private final Map<String, Boolean> publicFiles = new HashMap<>();
+  private final Set<Path> definers;
+  private final Map<String, Path> realPaths = new HashMap<>();
 
-  private InterfaceReader(TranslationUnit unit, Predicate<Path> isPublic, TemplateProbes probes) {
+  private InterfaceReader(
+      TranslationUnit unit,
+      Predicate<Path> isPublic,
+      Predicate<Path> isOwn,
+      TemplateProbes probes,
+      Set<Path> definers) {
+    this.isOwn = isOwn;
+    this.definers = definers;
     this.unit = unit;
     this.isPublic = isPublic;
     this.probes = probes;
@@ -114,16 +122,20 @@ public final class InterfaceReader {
    *
    * @param includes the lines that include them
    * @param isPublic whether a header with an absolute path is one of them
+   * @param isOwn whether it belongs to the project, and not to a copied library
    * @param callers the texts of the project's tests and examples
    */
   public static Result read(
       String includes,
       List<String> flags,
       Predicate<Path> isPublic,
+      Predicate<Path> isOwn,
       Collection<String> callers,
       Path scratch)
       throws IOException {
     TemplateProbes probes = new TemplateProbes(callers);
+    // Only the first reading has the bodies of functions, and so finds the definers.
+    Set<Path> definers = new HashSet<>();
     for (int reading = 1; ; reading++) {
       int asked = probes.count();
       Result result =
@@ -131,13 +143,12 @@ public final class InterfaceReader {
               Files.writeString(scratch.resolve("interface.cpp"), includes + probes.text()),
               Language.CPP,
               flags,
-              unit -> {
-                InterfaceReader reader = new InterfaceReader(unit, isPublic, probes);
-                return new Result(
-                    reader.read(),
-                    unit.firstError().filter(_ -> asked == 0).map(it -> it.text()),
-                    reader.definers);
-              });
+              /* withBodies= */ reading == 1,
+              unit ->
+                  new Result(
+                      new InterfaceReader(unit, isPublic, isOwn, probes, definers).read(),
+                      unit.firstError().filter(_ -> asked == 0).map(it -> it.text()),
+                      definers));
       if (result.error.isPresent() || probes.count() == asked || reading == MAX_READINGS) {
         return result;
       }
@@ -184,10 +195,13 @@ public final class InterfaceReader {
   }
 
   private boolean isInPublicHeader(CXCursor declaration) {
-    AstNode node = new AstNode(unit, declaration, null, 0);
-    return publicFiles.computeIfAbsent(
-        unit.fileLocation(node.location()).file(),
-        it -> !it.isEmpty() && isPublic.test(ProjectFiles.real(Path.of(it))));
+    return isIn(declaration, isPublic);
+  }
+
+  private boolean isIn(CXCursor declaration, Predicate<Path> headers) {
+    String file = unit.fileLocation(new AstNode(unit, declaration, null, 0).location()).file();
+    return !file.isEmpty()
+        && headers.test(realPaths.computeIfAbsent(file, it -> ProjectFiles.real(Path.of(it))));
   }
 
   private void visit(AstNode node) {
@@ -297,7 +311,11 @@ public final class InterfaceReader {
 
   private void addClass(CXType type) {
     String name = ValueReader.spelled(type);
-    List<CXCursor> all = members.functions(type);
+    // The objects of a copied library are only passed on.
+    List<CXCursor> all =
+        isIn(clang_getTypeDeclaration(type), isPublic.or(isOwn))
+            ? members.functions(type)
+            : List.of();
     List<CXType> bases = members.lineage(type).skip(1).filter(CppTypes::isSpellable).toList();
     bases.forEach(this::meet);
     classes.put(

@@ -1,4 +1,4 @@
-package org.farkas.app;
+package org.farkas.frontend.clang.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

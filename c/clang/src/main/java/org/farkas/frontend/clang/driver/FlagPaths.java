@@ -1,4 +1,4 @@
-package org.farkas.app;
+package org.farkas.frontend.clang.driver;
 
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
