@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -103,10 +104,11 @@ final class ProjectLibraries {
                                 it.file(),
                                 project.root())))
                 .toList();
+    Set<Path> chosen = project.chosen.stream().map(ModuleSource::file).collect(Collectors.toSet());
     Predicate<Path> measured =
         file -> {
           Path own = project.layout.relative(file);
-          return project.filter.takes(own) || project.isOwnHeader(own) || HeaderHosts.isHost(own);
+          return project.filter.takes(own) || project.isOwnHeader(own) || chosen.contains(own);
         };
     Map<Path, ModuleOptions> known = new ConcurrentHashMap<>();
     return new LibraryContext(
