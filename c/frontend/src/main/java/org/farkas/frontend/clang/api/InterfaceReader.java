@@ -44,7 +44,6 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.HeaderDeclarations;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
-import org.farkas.frontend.clang.api.CppInterface.Type;
 import org.farkas.frontend.clang.api.CppInterface.Value;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
@@ -88,7 +87,7 @@ public final class InterfaceReader {
   private final CallReader reader;
   private final HelperCalls helpers;
   private final List<Call> calls = new ArrayList<>();
-  private final SequencedMap<String, Type> classes = new LinkedHashMap<>();
+  private final SequencedMap<String, CppInterface.Type> classes = new LinkedHashMap<>();
   private final SequencedMap<String, List<CXCursor>> functions = new LinkedHashMap<>();
   private final Set<Path> definers;
   private final Map<String, Path> realPaths = new HashMap<>();
@@ -320,7 +319,7 @@ public final class InterfaceReader {
     bases.forEach(this::meet);
     classes.put(
         name,
-        new Type(
+        new CppInterface.Type(
             values.record(name),
             bases.stream().map(ValueReader::spelled).toList(),
             members.isPolymorphic(type),

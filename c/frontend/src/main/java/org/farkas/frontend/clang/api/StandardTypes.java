@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
-import org.farkas.frontend.clang.api.CppInterface.Type;
 import org.farkas.frontend.clang.api.CppInterface.Value;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The few calls with which tests make and read objects of the standard library, and callbacks. */
 @NullMarked
-record StandardTypes(ValueReader values, List<Call> calls, Map<String, Type> classes) {
+record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterface.Type> classes) {
   private static final String SEQUENCE = "std::(vector|deque|list)";
   private static final String SET = "std::(unordered_)?(multi)?set";
   private static final String STREAM = "std::(i|o|io|istring|ostring|string)stream";
@@ -83,7 +82,8 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, Type> cla
   }
 
   private void define(String name, String text, List<String> bases) {
-    classes.putIfAbsent(name, new Type(values.record(name), bases, false, text, Set.of(), ""));
+    classes.putIfAbsent(
+        name, new CppInterface.Type(values.record(name), bases, false, text, Set.of(), ""));
   }
 
   private void construct(String type, String form, List<Value> parameters) {
