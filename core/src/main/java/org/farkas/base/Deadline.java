@@ -18,7 +18,7 @@ public final class Deadline {
   public static final class Passed extends Error {
     private static final long serialVersionUID = 1;
 
-    Passed() {
+    public Passed() {
       super("the budget has ended");
     }
   }

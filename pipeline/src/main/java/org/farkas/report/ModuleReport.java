@@ -106,7 +106,8 @@ public record ModuleReport(
     STUB(3, "a stub that misbehaves"),
     ASSERTION(3, "inputs that an assertion rules out"),
     EXTREME(4, "extreme values"),
-    NULL(4, "a null argument");
+    NULL(4, "a null argument"),
+    UNSET(4, "a field that is not set");
 
     private final int number;
     private final String needs;

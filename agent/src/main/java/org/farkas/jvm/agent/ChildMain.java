@@ -63,7 +63,8 @@ public final class ChildMain {
         new Messages.Ready(Container.enter(readable, System.getProperty("user.dir")));
     Wire.send(out, ready);
 
-    System.setIn(InputStream.nullInputStream());
+    System.setIn(
+        setup.tests().isEmpty() ? new Guards.ForbiddenInput() : InputStream.nullInputStream());
     System.setOut(new PrintStream(Printed.OUTPUT, false, StandardCharsets.UTF_8));
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     SubjectLoader.open(setup);

@@ -57,7 +57,9 @@ public final class FileGuard {
                         || (reads
                             && (MISSING.matcher(it.toString()).matches()
                                 || SubjectLoader.isResource(it.toString()))))) {
-      Guards.forbidden(reason);
+      if (reads || !ToleratedEffects.isTestLog(files, method)) {
+        Guards.forbidden(reason);
+      }
     }
     // The size of a folder depends on the file system.
     if ((method.equals("length") || method.equals("size"))

@@ -50,6 +50,8 @@ public final class ForbiddenCalls {
               "javax/net/.*SocketFactory\\.create.*",
               "java/nio/channels/\\w*(Socket|Datagram)Channel\\.open.*",
               "java/sql/DriverManager\\.getConnection.*",
+              "javax/management/remote/(JMXConnector(Server)?Factory|rmi/\\w+)\\..*",
+              "javax/naming/(\\w+/)?Initial\\w*Context\\.(doL|l)ookup.*",
               "java/rmi/.*\\.(lookup|bind|createRegistry).*"),
           StopReasons.SETTINGS,
           any(

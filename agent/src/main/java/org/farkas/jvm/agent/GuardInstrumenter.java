@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.jvm.agent.ambient.DecisionInstrumenter;
 import org.farkas.jvm.agent.ambient.Decisions;
+import org.farkas.jvm.agent.inputs.Futures;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -28,6 +29,7 @@ final class GuardInstrumenter extends MethodVisitor {
   private static final String FILE_GUARD = "org/farkas/jvm/agent/FileGuard";
   private static final String STATIC_STATE = "org/farkas/jvm/agent/StaticState";
   private static final String THREAD_POOLS = "org/farkas/jvm/agent/ThreadPools";
+  private static final String FUTURES = "org/farkas/jvm/agent/inputs/Futures";
   private static final String FAULTS = "org/farkas/jvm/agent/Faults";
   private static final String AMBIENT_READS = "org/farkas/jvm/agent/ambient/AmbientReads";
   private static final int EXTRA_STACK = 3;
@@ -239,6 +241,9 @@ final class GuardInstrumenter extends MethodVisitor {
         operands.addFirst(Type.getObjectType(opcode == Opcodes.INVOKESPECIAL ? className : owner));
       }
       refuse(owner, name, descriptor, operands);
+      Futures.pendingAfter(owner, name)
+          .filter(_ -> own && !initialiser)
+          .ifPresent(this::setPending);
     } else if (own
         && opcode == Opcodes.INVOKESTATIC
         && SETTING.matcher(name).matches()
@@ -279,6 +284,11 @@ final class GuardInstrumenter extends MethodVisitor {
       super.visitInsn(Opcodes.DUP);
       guard("expected", "(Ljava/lang/Throwable;)V");
     }
+  }
+
+  private void setPending(boolean pending) {
+    super.visitInsn(pending ? Opcodes.ICONST_1 : Opcodes.ICONST_0);
+    super.visitMethodInsn(Opcodes.INVOKESTATIC, FUTURES, "setPending", "(Z)V", false);
   }
 
   /** The native methods, which a patch of the JDK cannot change. */

@@ -1,5 +1,6 @@
 package org.farkas.jvm.agent;
 
+import java.io.InputStream;
 import java.net.URL;
 import java.util.regex.Pattern;
 import org.farkas.jvm.agent.ambient.Decisions;
@@ -143,6 +144,19 @@ public final class Guards {
       throw stop(reason);
     }
     ToleratedEffects.add(reason);
+  }
+
+  /** Standard input for candidates. Under Surefire, a test that reads it would wait for ever. */
+  static final class ForbiddenInput extends InputStream {
+    @Override
+    public int read() {
+      throw stop(StopReasons.INPUT);
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) {
+      return read();
+    }
   }
 
   private static boolean isIn(Pattern method) {

@@ -14,6 +14,7 @@ import org.farkas.jvm.agent.container.JupiterRunner;
 import org.farkas.jvm.agent.container.PortableRunner;
 import org.farkas.jvm.agent.fakes.ClassFakes;
 import org.farkas.jvm.agent.fakes.Fake;
+import org.farkas.jvm.agent.inputs.Futures;
 import org.farkas.jvm.agent.inputs.Printed;
 import org.farkas.jvm.agent.inputs.TestFiles;
 import org.jspecify.annotations.NullMarked;
@@ -37,6 +38,7 @@ final class Runner {
   private long earlierTicks;
 
   private int completed;
+  private boolean observed;
   private End end = End.RETURNED;
   private String detail = "";
   private String printed = "";
@@ -86,6 +88,10 @@ final class Runner {
     while (completed < regular
         && attempt(() -> call(run, invoker, results, completed))
         && Guards.stopped() == null) {
+      if (completed == regular - 1) {
+        Messages.Call last = run.calls().get(completed);
+        Futures.await(results[completed], last.owner() + "." + last.name(), run.observers() >= 0);
+      }
       if (run.observers() >= 0) {
         snapshots.add(Snapshots.of(results, completed));
       }
@@ -97,6 +103,7 @@ final class Runner {
         snapshots.add(Snapshots.NONE);
       }
       printed = Printed.OUTPUT.take();
+      observed = true;
       observe(run, invoker, results);
     }
   }
@@ -177,6 +184,9 @@ final class Runner {
   Result finish() {
     while (Guards.stopped() == null && startedThreadRuns()) {
       Thread.yield(); // until it ends, waits like an idle executor, or runs out of fuel
+    }
+    if (Futures.takePending() && observed && detail.isEmpty()) {
+      detail = Futures.PENDING;
     }
     String stopped = Guards.stopped();
     long ticks = earlierTicks + Guards.ticks();

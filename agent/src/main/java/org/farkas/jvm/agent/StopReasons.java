@@ -15,6 +15,7 @@ public final class StopReasons {
   public static final String FILE = "writes a file";
   public static final String FILE_SYSTEM = "reads the file system";
   public static final String NETWORK = "uses the network";
+  public static final String INPUT = "reads standard input";
   public static final String PROCESS = "starts a process";
   public static final String SETTINGS = "changes a setting of the JVM";
 

@@ -103,6 +103,15 @@ final class SubjectLoader extends URLClassLoader {
         && new File(file).isFile();
   }
 
+  /** Whether a resource is one of the project's tests, in the folders of Maven or Gradle. */
+  static boolean isTestResource(String name) {
+    URL file = Objects.requireNonNull(jars).findResource(name);
+    return file != null
+        && file.getProtocol().equals("file")
+        && Stream.of("/test-classes/", "/resources/test/")
+            .anyMatch(it -> file.getPath().endsWith(it + name));
+  }
+
   /** Gives the next setup new libraries. */
   static void discardLibraries() {
     warm = null;

@@ -1,5 +1,6 @@
 package org.farkas.jvm.agent;
 
+import java.io.File;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,21 @@ final class ToleratedEffects {
   private static final Pattern LOGGER =
       Pattern.compile(
           "(ch\\.qos\\.logback|org\\.(slf4j|apache\\.(log4j|(commons\\.)?logging)))\\..*");
+  private static final List<String> LOG_CONFIGURATIONS =
+      List.of(
+          "logback-test.xml",
+          "logback.xml",
+          "log4j.properties",
+          "log4j.xml",
+          "log4j2-test.properties",
+          "log4j2-test.xml",
+          "log4j2.properties",
+          "log4j2.xml");
+
+  /** The methods in which a logging library reads its configuration, or writes a message. */
+  private static final Pattern LOGGING =
+      Pattern.compile("getLog(ger)?|<clinit>|doAppend|callAppenders?");
+
   private static final StackWalker STACK =
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
   private static final Set<SideEffect> SEEN = new LinkedHashSet<>();
@@ -42,6 +58,36 @@ final class ToleratedEffects {
                         LOGGER.matcher(it.getClassName()).matches()
                             || (it.getMethodName().equals("<clinit>")
                                 && SubjectLoader.isOwn(it.getDeclaringClass()))));
+  }
+
+  /**
+   * Whether a call writes a log file that the logging configuration of the project's tests names,
+   * below the working folder. That is an effect of the project's test set-up, which its own tests
+   * have too.
+   */
+  static boolean isTestLog(List<Object> files, String method) {
+    // Here the home folder is the working folder too, so only a relative name shows that a file is
+    // in
+    // the project. Its folder may be made by an absolute name, because the file itself is judged
+    // next.
+    boolean makesFolder = method.matches("mkdirs?|createDirector(y|ies)");
+    return !files.isEmpty()
+        && files.stream()
+            .map(it -> new File(it.toString()))
+            .allMatch(it -> isInWorkingFolder(it, makesFolder))
+        && STACK.walk(
+            frames ->
+                frames
+                    .takeWhile(it -> !SubjectLoader.isOwn(it.getDeclaringClass()))
+                    .filter(it -> LOGGER.matcher(it.getClassName()).matches())
+                    .anyMatch(it -> LOGGING.matcher(it.getMethodName()).matches()))
+        && LOG_CONFIGURATIONS.stream().anyMatch(SubjectLoader::isTestResource);
+  }
+
+  private static boolean isInWorkingFolder(File file, boolean mayBeAbsolute) {
+    String working = new File("").getAbsolutePath() + "/";
+    return !file.getPath().contains("..")
+        && (!file.isAbsolute() || (mayBeAbsolute && (file.getPath() + "/").startsWith(working)));
   }
 
   /**

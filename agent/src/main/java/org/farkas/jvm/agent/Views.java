@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -100,6 +101,10 @@ public final class Views {
   public static @Nullable Object futureValue(Future<?> future)
       throws InterruptedException, ExecutionException {
     return Optional.of(future).filter(Future::isDone).orElseThrow().get();
+  }
+
+  public static @Nullable Object joined(CompletableFuture<?> future) {
+    return Optional.of(future).filter(Future::isDone).orElseThrow().join();
   }
 
   public static boolean equalHashes(Object value, Object twin) {

@@ -56,6 +56,26 @@ class JavaRanksTest extends JavaFixture {
   }
 
   @Test
+  void aTextThatAParserOrACheckLetsThroughRanksFirst() throws IOException {
+    String source =
+        """
+        public class Codes {
+          public static String parseArea(String text) { return text.substring(0, 3); }
+          public static char kind(String text) { return text.isEmpty() ? '-' : text.charAt(1); }
+          public static char unchecked(String text) { return text.charAt(2); }
+          public static int number(String text) { return text.isEmpty() ? 0 : Integer.parseInt(text); }
+        }
+        """;
+
+    generateFor(java("Codes", source).getParent(), "--budget", "2s");
+
+    assertThat(said())
+        .as(tests("Codes", "FindingsTest"))
+        .contains(
+            "Codes.java:2: StringIndex", "Codes.java:3: StringIndex", "Less likely faults: 2;");
+  }
+
+  @Test
   void anObjectThatIsPassedToItselfIsAnInvalidInput() throws IOException {
     String source =
         """

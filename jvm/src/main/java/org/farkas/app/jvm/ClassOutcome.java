@@ -153,6 +153,7 @@ final class ClassOutcome implements UnitOutcome {
       case ANSWER -> Rank.STUB;
       case EXTREME -> Rank.EXTREME;
       case NULL -> Rank.NULL;
+      case UNSET -> Rank.UNSET;
     };
   }
 

@@ -1,17 +1,23 @@
 package org.farkas.app.jvm;
 
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Optional;
-import org.farkas.app.jvm.builds.BuiltModule;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
 import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.app.jvm.existing.ProjectTests;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.app.jvm.kept.KeptClass;
+import org.farkas.app.jvm.queue.QueuedSearch;
+import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
+import org.farkas.base.Deadline;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
+import org.farkas.criteria.Target;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UnitPipeline;
 import org.farkas.job.UserInterface;
@@ -21,13 +27,13 @@ import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.queue.ProjectQueue;
 import org.farkas.job.queue.QueuedFile;
-import org.farkas.jvm.generate.TestSeeds;
+import org.farkas.job.queue.Rank;
+import org.farkas.jvm.classes.ClassModel;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.report.json.LegacyResults;
-import org.farkas.schedule.OptionalStep;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 
@@ -37,6 +43,9 @@ final class ClassRun {
   static final String STATE_FILE = ModuleReport.FILE_NAME;
 
   private static final long MIN_SEARCH_MILLIS = 300;
+
+  /** The estimate for a class without branches. */
+  private static final long PLAIN_CLASS_MILLIS = 600;
 
   /** A few long methods need as much time as many short ones. */
   private static final int TARGETS_PER_METHOD = 2;
@@ -53,7 +62,8 @@ final class ClassRun {
   /** A revision does not try the same sources again. */
   private Suite tried = Suite.EMPTY;
 
-  private Budget trials = Budget.ofMillis(Long.MAX_VALUE);
+  /** The limit for repeating its committed tests with other dates and random draws. */
+  private long trialMillis = Long.MAX_VALUE;
 
   /**
    * A finished class.
@@ -93,17 +103,9 @@ final class ClassRun {
             whole.model(),
             JavaOptions.coverage(options.criterion()),
             tests.coverageOf(whole.unit()),
-            () -> seeds(whole, tests),
+            () ->
+                code.seedsOf(whole.catalog(), user.warningOfFailures(entry.name(), Progress.NONE)),
             project.onlyMeasures()));
-  }
-
-  private TestSeeds seeds(OpenClass subject, ProjectTests tests) {
-    BuiltModule module = code.moduleOf(entry).orElseThrow();
-    return OptionalStep.get(
-            "reading the existing tests",
-            user.warningOfFailures(entry.name(), Progress.NONE),
-            () -> TestSeeds.of(subject.catalog(), tests.codeOf(module, entry.classPath())))
-        .orElse(TestSeeds.NONE);
   }
 
   String hash(OpenClass subject) {
@@ -143,62 +145,175 @@ final class ClassRun {
    *
    * @param sameCode whether an earlier run has searched for that
    */
-  Project.Done run(OpenClass subject, String fingerprint, boolean sameCode, QueuedFile time) {
-    ClassFiles files = committed();
+  Project.Done run(
+      Supplier<OpenClass> subject, String fingerprint, boolean sameCode, QueuedFile time) {
+    if (time.mayWait() && entry.weight() == 1 && project.totalMillis().isPresent()) {
+      // It gains no branch, so it gets a small part of the time, and then what the searches leave.
+      time.swept();
+      Supplier<Project.Done> work =
+          () -> {
+            try (Attempt attempt = new Attempt(subject.get(), fingerprint, sameCode, time)) {
+              return attempt.deliver();
+            }
+          };
+      return time.tryEarly(PLAIN_CLASS_MILLIS, work)
+          .orElseGet(
+              () ->
+                  time.call(
+                      Rank.POLISHING,
+                      () -> {
+                        if (time.isLate()) {
+                          throw new Deadline.Passed();
+                        }
+                        return work.get();
+                      }));
+    }
+    try (Attempt attempt =
+        time.call(Rank.SWEEP, () -> new Attempt(subject.get(), fingerprint, sameCode, time))) {
+      return attempt
+          .search
+          .map(it -> it.runAndDeliver(attempt::deliver))
+          .orElseGet(
+              () -> {
+                time.swept();
+                return time.call(Rank.SWEEP, attempt::deliver);
+              });
+    }
+  }
 
-    int byTargets = subject.goals().targets().cardinality() / TARGETS_PER_METHOD;
-    long share =
-        project.totalMillis().isPresent()
-            ? ClassSubject.searchMillis(options, time.shareMillis())
-            : ProjectQueue.MILLIS_PER_FUNCTION
-                * Math.max(entry.methods(), byTargets)
-                * (project.deterministic() ? 1 : project.cores());
-    // What committed tests earn must not depend on the time that is left.
-    if (files.sources().isEmpty()) {
-      trials = time.forChecks(share + (time.isBehind() ? share / 4 : share));
-    }
-    KeptClass kept =
-        new KeptClass(
-            subject.catalog(), subject.trial().within(trials), files, project, user::note);
-    if (time.whole().cancelled()) {
-      return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
-    }
-    ClassFiles own = ClassFiles.in(folder, entry.name());
-    ClassSubject searched =
-        new ClassSubject(
-            code,
-            subject,
-            options,
-            user,
-            Optional.of(
-                new ClassSubject.Committed(
-                    kept,
-                    own.sources().isEmpty() ? files : own.withCopyOf(files),
-                    sameCode,
-                    project.policy().checks(),
-                    project.totalMillis().isPresent(),
-                    time.isBehind(),
-                    deductions)));
-    if (!kept.changes().isEmpty() && !own.sources().equals(files.sources())) {
-      user.note("the tests named <Class>Test below are installed as <Class>FarkasTest");
-    }
-    if (project.policy().prune()) {
-      kept.prune(
-          new ClassMutants(subject.unit(), entry.source()),
-          searched.mutantBudget(time.whole()),
-          user::note);
-    }
-    Report report = write(searched, time.whole(), Math.max(MIN_SEARCH_MILLIS, share));
-    return new Project.Done(
-        Optional.of(
-            stored(
-                subject,
-                searched,
-                report,
-                kept,
+  /** A class between the run of its committed tests and its delivery. */
+  private final class Attempt implements AutoCloseable {
+    private final OpenClass subject;
+    private final String fingerprint;
+    private final QueuedFile time;
+    private final ClassFiles files = committed();
+    private final KeptClass kept;
+    private final ClassSubject searched;
+    private final long budgetMillis;
+    final Optional<QueuedSearch> search;
+
+    Attempt(OpenClass subject, String fingerprint, boolean sameCode, QueuedFile time) {
+      this.subject = subject;
+      this.fingerprint = fingerprint;
+      this.time = time;
+      int functions =
+          Math.max(entry.methods(), subject.goals().targets().cardinality() / TARGETS_PER_METHOD);
+      long byDefault =
+          ProjectQueue.MILLIS_PER_FUNCTION
+              * functions
+              * (project.deterministic() ? 1 : project.cores());
+      this.budgetMillis =
+          Math.min(
+              options.work().budgetMillis(),
+              Math.max(MIN_SEARCH_MILLIS, time.shareMillis().orElse(byDefault)));
+      // What committed tests earn must not depend on the time that is left.
+      trialMillis =
+          project.deterministic() ? Long.MAX_VALUE : time.shareMillis().orElse(Long.MAX_VALUE);
+      try (var _ = Activity.CLASS.start()) {
+        this.kept =
+            new KeptClass(
+                subject.catalog(),
+                subject.trial().within(time.whole().slice(trialMillis)),
                 files,
-                time.whole().cancelled() ? "" : fingerprint)),
-        ExitStatus.DECIDED);
+                project,
+                user::note);
+        this.searched = subjectOf(subject, kept, files, sameCode);
+        if (!kept.changes().isEmpty()
+            && !ClassFiles.in(folder, entry.name()).sources().equals(files.sources())
+            && !time.whole().cancelled()) {
+          user.note("the tests named <Class>Test below are installed as <Class>FarkasTest");
+        }
+        if (project.policy().prune() && !time.whole().cancelled()) {
+          kept.prune(
+              new ClassMutants(subject.unit(), entry.source()),
+              searched.mutantBudget(time.whole()),
+              user::note);
+        }
+        boolean searches = searched.needsSearch() && !time.whole().cancelled();
+        time.allow(searches ? functions : 0);
+        this.search =
+            searches
+                ? Optional.of(queued(subject, searched, time, budgetMillis))
+                : Optional.empty();
+      }
+    }
+
+    Project.Done deliver() {
+      if (time.whole().cancelled() && search.isEmpty()) {
+        return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
+      }
+      try (var _ = Activity.CLASS.start()) {
+        search.ifPresent(searched::takeTestsOf);
+        kept.limitTrials(time.whole().slice(trialMillis));
+        Report report = write(searched, time.whole(), budgetMillis);
+        return new Project.Done(
+            Optional.of(
+                stored(
+                    subject,
+                    searched,
+                    report,
+                    kept,
+                    files,
+                    time.whole().cancelled() ? "" : fingerprint)),
+            ExitStatus.DECIDED);
+      } finally {
+        close();
+      }
+    }
+
+    @Override
+    public void close() {
+      search.ifPresent(it -> it.open().close());
+    }
+  }
+
+  private QueuedSearch queued(
+      OpenClass subject, ClassSubject searched, QueuedFile time, long budgetMillis) {
+    ClassModel model = subject.model();
+    SequencedMap<Target, Integer> goals = new LinkedHashMap<>();
+    JavaOptions.coverage(options.criterion())
+        .targets(model, model.functionNames())
+        .forEach(it -> goals.put(it, model.goalOf(it)));
+    QueuedSearch search =
+        new QueuedSearch(
+            searched.open(user.warningOfFailures(entry.name(), Progress.NONE)),
+            time,
+            new QueuedSearch.Plan(
+                entry.name(),
+                code.shared.startsOf(entry.classPath(), entry.platform(), project.cores()),
+                goals,
+                options.hasFixedBudget() && time.shareMillis().isPresent()
+                    ? options.work().budgetMillis()
+                    : budgetMillis,
+                options.hasFixedBudget(),
+                project.deterministic(),
+                options.install() ? 2 : 1),
+            running -> {
+              if (running) {
+                user.status(entry.name(), time.status("searching " + entry.name()));
+              } else {
+                user.finished(entry.name());
+              }
+            });
+    user.finished(entry.source().toString());
+    return search;
+  }
+
+  private ClassSubject subjectOf(
+      OpenClass subject, KeptClass kept, ClassFiles files, boolean searched) {
+    ClassFiles own = ClassFiles.in(folder, entry.name());
+    return new ClassSubject(
+        code,
+        subject,
+        options,
+        user,
+        Optional.of(
+            new ClassSubject.Committed(
+                kept,
+                own.sources().isEmpty() ? files : own.withCopyOf(files),
+                searched,
+                project.policy().checks(),
+                deductions)));
   }
 
   /** Writes the results of a suite again with the {@link #deductions}. It does not search. */
@@ -206,27 +321,12 @@ final class ClassRun {
     KeptClass kept =
         new KeptClass(
             subject.catalog(),
-            subject.trial().within(trials).knowing(tried),
+            subject.trial().within(whole.slice(trialMillis)).knowing(tried),
             files,
             project,
             _ -> {});
     deductions.applyTo(kept.drop(deductions.dropped()));
-    ClassFiles own = ClassFiles.in(folder, entry.name());
-    ClassSubject revised =
-        new ClassSubject(
-            code,
-            subject,
-            options,
-            user,
-            Optional.of(
-                new ClassSubject.Committed(
-                    kept,
-                    own.sources().isEmpty() ? files : own.withCopyOf(files),
-                    true,
-                    project.policy().checks(),
-                    false,
-                    false,
-                    deductions)));
+    ClassSubject revised = subjectOf(subject, kept, files, true);
     return stored(
         subject, revised, write(revised, whole, MIN_SEARCH_MILLIS), kept, files, fingerprint);
   }

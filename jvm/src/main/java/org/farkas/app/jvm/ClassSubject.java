@@ -13,7 +13,9 @@ import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.app.jvm.kept.ClassUpdate;
 import org.farkas.app.jvm.kept.KeptClass;
-import org.farkas.base.Activity;
+import org.farkas.app.jvm.queue.OpenSearch;
+import org.farkas.app.jvm.queue.QueuedSearch;
+import org.farkas.app.jvm.queue.SuiteTimes;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
@@ -33,15 +35,14 @@ import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.mutants.Strengthening;
+import org.farkas.jvm.pool.ObjectPool;
 import org.farkas.jvm.relaxed.DeadBranches;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
-import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassSearch;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.search.Goals;
-import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.suite.Additions;
 import org.farkas.jvm.suite.SuiteBuilder;
@@ -59,27 +60,8 @@ import org.jspecify.annotations.NullMarked;
 /** A Java class in the shared pipeline. The whole class is one unit. */
 @NullMarked
 final class ClassSubject implements Subject, JobOptions {
-  /** Minimising may take this part of the budget again, but at least {@link #MIN_SHRINK_MILLIS}. */
-  private static final int SHRINK_SHARE = 3;
-
-  private static final long MIN_SHRINK_MILLIS = 3_000;
-
-  /** The same for the proofs after the search. */
-  private static final int PROOF_SHARE = 10;
-
-  private static final long MIN_PROOF_MILLIS = 2_000;
-
   /** A slow machine must find the same proofs. */
   private static final long CHECK_PROOF_MILLIS = 20_000;
-
-  /** Strengthening may take this part of the time that the search and the delivery take. */
-  private static final double STRENGTHENING_SHARE = 0.35;
-
-  /** The same under a total budget. */
-  private static final double HURRIED_SHARE = 0.15;
-
-  /** In less time it would only load the mutated class. */
-  private static final long MIN_STRENGTHENING_MILLIS = 200;
 
   /** The most variations for one mutant; there are more if mutants are targets. */
   private static final int ROUNDS = 400, ROUNDS_FOR_TARGETS = 1_000;
@@ -102,22 +84,17 @@ final class ClassSubject implements Subject, JobOptions {
   private final UserInterface user;
   private final Optional<Committed> committed;
 
+  /** Present once the queue of a project has run the search. */
+  private Optional<QueuedSearch> queued = Optional.empty();
+
   /**
    * The committed tests of a class in a project run.
    *
    * @param files what its folder is to hold if the run writes no suite
    * @param searched whether an earlier run has searched for what they miss
-   * @param hurries whether the class shares a total budget
-   * @param behind whether that leaves no time to strengthen the suite
    */
   record Committed(
-      KeptClass tests,
-      ClassFiles files,
-      boolean searched,
-      boolean checks,
-      boolean hurries,
-      boolean behind,
-      Deductions deductions) {}
+      KeptClass tests, ClassFiles files, boolean searched, boolean checks, Deductions deductions) {}
 
   ClassSubject(
       JavaCode code,
@@ -147,10 +124,59 @@ final class ClassSubject implements Subject, JobOptions {
     return ClassReports.of(report, methods, file().toString(), suite, changes);
   }
 
+  private Additions additions() {
+    return committed.map(it -> it.tests().additions()).orElse(Additions.NONE);
+  }
+
+  /** Takes the tests from a search that has had its time, instead of searching. */
+  void takeTestsOf(QueuedSearch search) {
+    queued = Optional.of(search);
+  }
+
+  /** Prepares the search. Like building a C file, this comes before the budget. */
+  OpenSearch open(Progress progress) {
+    ChildJvm jvm = subject.launcher().forCandidates(Environment.SEARCH);
+    try {
+      boolean isDefault = options.strategy().isDefault();
+      ClassSearch.loadClasses(subject.catalog());
+      TestSeeds seeds =
+          subject
+              .gap()
+              .map(ClassGap::seeds)
+              .orElseGet(
+                  () -> isDefault ? code.seedsOf(subject.catalog(), progress) : TestSeeds.NONE);
+      jvm.initialisation();
+      Additions additions = additions();
+      Goals goals = goals(additions, jvm);
+      ClassSearch search =
+          new ClassSearch(
+              subject.catalog(), goals, jvm, Budget.ofMillis(0), work().seed(), progress);
+      search.fitness().refuse(additions.deleted());
+      options.samples().map(Samples::read).ifPresent(search.choices()::useSamples);
+      if (isDefault) {
+        // What the other classes have built so far depends on the speed of the machine.
+        search.share(
+            work().deterministic()
+                ? new ObjectPool()
+                : code.shared.poolOf(subject.unit().classPath()),
+            subject.launcher());
+      }
+      return new OpenSearch(
+          search,
+          goals,
+          jvm,
+          options.strategy(),
+          committed.map(it -> it.tests().withScenarios(seeds)).orElse(seeds));
+    } catch (RuntimeException e) {
+      jvm.close();
+      throw e;
+    }
+  }
+
   @Override
   public UnitOutcome search(Unit unit) {
-    Additions additions = committed.map(it -> it.tests().additions()).orElse(Additions.NONE);
-    if (!needsSearch(additions)) {
+    Work work = unit.allowed(work());
+    if (!needsSearch()) {
       OpenReason reason =
           onlyMeasures()
               ? OpenReason.onlyMeasured()
@@ -165,94 +191,90 @@ final class ClassSubject implements Subject, JobOptions {
           Map.of(),
           new DeadBranches(subject.unit(), user.warningOfFailures(unit.function(), Progress.NONE)),
           _ -> reason,
-          List.of());
+          List.of(),
+          checks() ? CHECK_PROOF_MILLIS : SuiteTimes.of(work.budgetMillis(), 0, 0).proofMillis());
     }
-    Launcher launcher = subject.launcher();
-    try (ChildJvm jvm = launcher.forCandidates(Environment.SEARCH)) {
-      // Like building a C file, these come before the budget.
-      ClassSearch.loadClasses(subject.catalog());
-      jvm.initialisation();
-      Work work = unit.allowed(work());
-      Budget budget = work.budget(unit.whole());
-      long startMillis = budget.nowMillis();
-      Progress progress =
-          user.warningOfFailures(unit.function(), user.progress(unit.function(), budget));
-      Goals goals = goals(additions, jvm);
-      ClassSearch search =
-          new ClassSearch(subject.catalog(), goals, jvm, budget, work().seed(), progress);
-      if (hurries() && !goals.targets().isEmpty()) {
-        search.allowOvertime(() -> work.budget(unit.whole()));
-      }
-      search.fitness().refuse(additions.deleted());
-      options.samples().map(Samples::read).ifPresent(search.choices()::useSamples);
-      TestSeeds seeds = subject.gap().map(ClassGap::seeds).orElse(TestSeeds.NONE);
-      Map<Integer, Evaluation<Candidate>> archive;
-      try (var _ = Activity.SEARCH.start()) {
-        archive =
-            search.run(
-                options.strategy(),
-                committed.map(it -> it.tests().withScenarios(seeds)).orElse(seeds));
-      }
-      user.status(
-          unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
-      SuiteBuilder builder =
-          new SuiteBuilder(subject.catalog(), goals, launcher, options.assertsAllCalls())
-              .adding(additions)
-              .checkingWithin(committed.map(it -> it.tests().trialBudget()).orElse(unit.whole()))
-              .testingAccessors(subject.mutants().isPresent());
-      long millis =
-          Math.max(
-              least(MIN_SHRINK_MILLIS, 2 * work.budgetMillis()),
-              work.budgetMillis() / SHRINK_SHARE);
-      Suite suite =
-          builder.build(
-              archive,
-              search,
-              jvm,
-              work.withBudget(millis).budget(unit.whole()),
-              strengthening(unit, budget.nowMillis() - startMillis, progress));
-
-      List<String> notes = new ArrayList<>(builder.notes());
-      if (!options.install() && Files.exists(code.ownTests(file()))) {
-        user.note(
-            "some of your own test classes are named <Class>Test, like the generated ones;"
-                + " --install names those <Class>FarkasTest, so that they do not clash");
-      }
-      if (suite.tests().isEmpty() && !additions.apart()) {
-        notes.add(
-            "there are no tests: "
-                + (builder.isTrivial()
-                    ? "it has no logic with a visible effect"
-                    : search.fitness().obstacles().explainNoTests()));
-      }
-      return outcome(
+    if (queued.isPresent()) {
+      SuiteTimes times = queued.get().times(subject.deliveryMillis());
+      return suite(
           unit,
-          suite,
-          builder.origins(),
-          search.deadBranches(),
-          search.fitness().obstacles()::explain,
-          notes);
+          queued.get().open(),
+          queued.get().finish(budget(unit, times.finishMillis())),
+          times);
+    }
+    try (OpenSearch open = open(user.warningOfFailures(unit.function(), Progress.NONE))) {
+      Budget budget = work.budget(unit.whole());
+      open.search()
+          .reportTo(
+              user.warningOfFailures(unit.function(), user.progress(unit.function(), budget)));
+      Map<Integer, Evaluation<Candidate>> archive = open.run(budget);
+      return suite(
+          unit,
+          open,
+          archive,
+          SuiteTimes.of(work.budgetMillis(), budget.elapsedMillis(), subject.deliveryMillis()));
     }
   }
 
-  /** The least time of a step after the search, which a total budget may lower. */
-  private long least(long usual, long inHurry) {
-    return hurries() ? Math.min(usual, inHurry) : usual;
+  private Budget budget(Unit unit, long millis) {
+    return work().withBudget(millis).budget(unit.whole());
   }
 
-  private boolean hurries() {
-    return committed.filter(Committed::hurries).isPresent();
+  private UnitOutcome suite(
+      Unit unit, OpenSearch open, Map<Integer, Evaluation<Candidate>> archive, SuiteTimes times) {
+    user.status(
+        unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
+    ClassSearch search = open.search();
+    Additions additions = additions();
+    SuiteBuilder builder =
+        new SuiteBuilder(
+                subject.catalog(), open.goals(), subject.launcher(), options.assertsAllCalls())
+            .adding(additions)
+            .checkingWithin(
+                times.checkMillis().isEmpty() || work().deterministic()
+                    ? unit.whole()
+                    : unit.whole().slice(times.checkMillis().getAsLong()))
+            .testingAccessors(subject.mutants().isPresent());
+    Suite suite =
+        builder.build(
+            archive,
+            search,
+            open.jvm(),
+            budget(unit, times.shrinkMillis()),
+            strengthening(unit, times));
+
+    List<String> notes = new ArrayList<>(builder.notes());
+    if (!options.install() && Files.exists(code.ownTests(file()))) {
+      user.note(
+          "some of your own test classes are named <Class>Test, like the generated ones;"
+              + " --install names those <Class>FarkasTest, so that they do not clash");
+    }
+    if (suite.tests().isEmpty() && !additions.apart()) {
+      notes.add(
+          "there are no tests: "
+              + (builder.isTrivial()
+                  ? "it has no logic with a visible effect"
+                  : search.fitness().obstacles().explainNoTests()));
+    }
+    return outcome(
+        unit,
+        suite,
+        builder.origins(),
+        search.deadBranches(),
+        search.fitness().obstacles()::explain,
+        notes,
+        times.proofMillis());
   }
 
   private boolean checks() {
     return committed.filter(Committed::checks).isPresent();
   }
 
-  private boolean needsSearch(Additions additions) {
+  boolean needsSearch() {
     if (committed.filter(it -> !it.tests().isWritten()).isPresent()) {
       return false;
     }
-    return !additions.again().isEmpty()
+    return !additions().again().isEmpty()
         || (subject.gap().filter(it -> !it.needsSearch()).isEmpty()
             && committed
                 .filter(
@@ -312,38 +334,18 @@ final class ClassSubject implements Subject, JobOptions {
     return result.suite();
   }
 
-  private Optional<Strengthening> strengthening(Unit unit, long searchMillis, Progress progress) {
-    Work work = unit.allowed(work());
+  private Optional<Strengthening> strengthening(Unit unit, SuiteTimes times) {
     boolean targets = subject.mutants().isPresent();
     long millis =
-        (long)
-                ((hurries() ? HURRIED_SHARE : STRENGTHENING_SHARE)
-                    * (searchMillis
-                        + least(
-                            subject.deliveryMillis(),
-                            Math.max(0, work.budgetMillis() - searchMillis))))
-            + (targets ? work.budgetMillis() / 2 : 0);
+        times.strengthenMillis() + (targets ? unit.allowed(work()).budgetMillis() / 2 : 0);
     return Optional.of(
             new Strengthening(
                 () -> subject.mutants().orElseGet(() -> new ClassMutants(subject.unit(), file())),
-                () -> work.withBudget(millis).budget(unit.whole()),
+                () -> budget(unit, millis),
                 targets ? ROUNDS_FOR_TARGETS : ROUNDS,
-                options.strategy().name().equals(JavaStrategy.PORTFOLIO),
-                progress))
-        .filter(
-            _ ->
-                work.strengthen()
-                    && (targets
-                        || !hurries()
-                        || (millis >= MIN_STRENGTHENING_MILLIS
-                            && !committed.orElseThrow().behind())));
-  }
-
-  /** The budget of a search, so that it ends in a given time together with the later steps. */
-  static long searchMillis(JavaOptions options, long millis) {
-    double strengthening = options.work().strengthen() ? HURRIED_SHARE : 0;
-    double mutants = JavaOptions.hasMutants(options.criterion()) ? 1 : 0;
-    return (long) (millis / (1 + strengthening + mutants));
+                options.strategy().isDefault(),
+                user.warningOfFailures(unit.function(), Progress.NONE)))
+        .filter(_ -> work().strengthen() && millis > 0);
   }
 
   private UnitOutcome outcome(
@@ -352,7 +354,8 @@ final class ClassSubject implements Subject, JobOptions {
       Map<String, Additions.Origin> origins,
       DeadBranches dead,
       IntFunction<OpenReason> reasons,
-      List<String> notes) {
+      List<String> notes,
+      long proofMillis) {
     Optional<List<String>> missing = subject.launcher().missingProtection();
     missing
         .filter(each -> !each.isEmpty())
@@ -386,14 +389,6 @@ final class ClassSubject implements Subject, JobOptions {
                     criterion(),
                     subject.launcher().platform().junit(),
                     unit.folder().path()));
-    Work proofs =
-        work()
-            .withBudget(
-                Math.max(
-                    checks()
-                        ? CHECK_PROOF_MILLIS
-                        : least(MIN_PROOF_MILLIS, unit.allowed(work()).budgetMillis() / 4),
-                    unit.allowed(work()).budgetMillis() / PROOF_SHARE));
     List<OutputFile> files = new ArrayList<>();
     if (!checks() || !committed.orElseThrow().files().files().isEmpty()) {
       files.add(OutputFile.text(StoredClass.FILE_NAME, stored, false));
@@ -412,7 +407,7 @@ final class ClassSubject implements Subject, JobOptions {
             () ->
                 onlyMeasures()
                     ? List.of()
-                    : new ClassProofs(subject, unit, dead).conclude(proofs.budget(unit.whole())));
+                    : new ClassProofs(subject, unit, dead).conclude(budget(unit, proofMillis)));
     unit.ledger()
         .undecided()
         .forEach(

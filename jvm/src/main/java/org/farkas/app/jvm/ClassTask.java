@@ -99,7 +99,7 @@ public record ClassTask(
             new TestPlatform(framework, Jdk.find(jdkRelease), settings));
     try (JavaCode code = new JavaCode(input, entry)) {
       ClassRun run = new ClassRun(code, entry, options, project, place.user());
-      return run.run(run.open(), fingerprint, sameCode, place.file(project)).report().orElseThrow();
+      return run.run(run::open, fingerprint, sameCode, place.file(project)).report().orElseThrow();
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.job.UserInterface;
+import org.farkas.job.project.ProjectOptions;
 import org.farkas.jvm.agent.SideEffect;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.trial.ModuleTrial;
@@ -19,14 +20,29 @@ import org.jspecify.annotations.NullMarked;
 /** Runs the suites of each module together. Only what passes here earns coverage. */
 @NullMarked
 final class FinalTrial {
+  /** It may end so much after a total budget, and always has some time. */
+  private static final double OVERRUN = 1.1;
+
+  private static final long LEAST_MILLIS = 20_000;
+
   private FinalTrial() {}
+
+  /** Its budget in a run that has used {@code whole} so far. */
+  static Budget budget(ProjectOptions project, Budget whole) {
+    return project.totalMillis().isEmpty() || project.deterministic()
+        ? whole
+        : whole.slice(
+            Math.max(
+                LEAST_MILLIS,
+                (long) (OVERRUN * (double) project.askedMillis()) - whole.elapsedMillis()));
+  }
 
   /** Returns, for the modules that need it, what each suite would do outside the sandbox. */
   static Map<String, Set<SideEffect>> run(
       List<? extends DeliveredClass> classes,
       Predicate<DeliveredClass> needsEffects,
       UserInterface user,
-      Budget whole) {
+      Budget budget) {
     Map<List<Object>, List<DeliveredClass>> modules = new LinkedHashMap<>();
     for (DeliveredClass each : classes) {
       String text = String.join("\n", sources(each).values());
@@ -51,9 +67,9 @@ final class FinalTrial {
               module.stream()
                   .map(it -> new ModuleTrial.Member(it.subject().unit(), sources(it)))
                   .toList(),
-              whole);
+              budget);
       user.finished("");
-      if (whole.cancelled()) {
+      if (budget.cancelled()) {
         break;
       }
       module.forEach(it -> it.confirm(trial));

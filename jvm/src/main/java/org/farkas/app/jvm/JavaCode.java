@@ -17,17 +17,21 @@ import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.builds.ModuleFolder;
 import org.farkas.app.jvm.install.JUnitSetup;
+import org.farkas.app.jvm.queue.SharedModules;
 import org.farkas.base.Activity;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Jdk;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.run.TestSettings;
 import org.farkas.jvm.run.WarmTools;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.ClassNode;
 
@@ -55,9 +59,9 @@ final class JavaCode implements AutoCloseable {
   }
 
   final WarmTools tools = new WarmTools();
+  final SharedModules shared = new SharedModules();
 
   private final JavaInput input;
-
   private final ScratchFolder scratch = ScratchFolder.create();
   private final List<ClassPath> classPaths = new ArrayList<>();
   private final List<Entry> classes = new ArrayList<>();
@@ -204,6 +208,12 @@ final class JavaCode implements AutoCloseable {
 
   Optional<BuiltModule> moduleOf(Entry entry) {
     return Optional.ofNullable(modules.get(entry.classPath()));
+  }
+
+  /** What the project's own tests show of a class; nothing for code without a build. */
+  TestSeeds seedsOf(Catalog catalog, Progress progress) {
+    BuiltModule module = modules.get(catalog.unit().classPath());
+    return module == null ? TestSeeds.NONE : shared.seedsOf(catalog, module, progress);
   }
 
   Path scratch() {

@@ -22,6 +22,7 @@ import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.UnitProject;
+import org.farkas.jvm.classes.ClassPath;
 import org.jspecify.annotations.NullMarked;
 
 /** {@code generate} for Java, as the command line and build plugins call it. */
@@ -83,6 +84,9 @@ public final class JavaJob {
     input.path().ifPresent(path -> user.status("", "building " + path));
     try (JavaCode code = build(input, options, project, user)) {
       user.finished("");
+      List<ClassPath> classPaths =
+          code.classes().stream().map(JavaCode.Entry::classPath).distinct().toList();
+      options.fixtures().forEach(it -> it.requireOn(classPaths));
       JavaProject classes = new JavaProject(code, filter, options, project, user);
       Optional<Installation> installation =
           options.install() && project.writesSuites()
@@ -153,7 +157,8 @@ public final class JavaJob {
             it ->
                 it.run(
                     delivered,
-                    FinalTrial.run(delivered, it::needsEffects, user, whole),
+                    FinalTrial.run(
+                        delivered, it::needsEffects, user, FinalTrial.budget(project, whole)),
                     List.of(),
                     whole));
     return outcome;

@@ -15,6 +15,7 @@ import org.farkas.criteria.catalog.MutationCriterion;
 import org.farkas.job.Work;
 import org.farkas.job.options.Samples;
 import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.pool.Fixture;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.jvm.systems.ExceptionJtExpertSystem;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The options of {@code generate} for Java.
  *
+ * @param hasFixedBudget whether the user has given the budget of {@code work}
  * @param framework empty for the one that the project has
  */
 @NullMarked
@@ -30,6 +32,8 @@ public record JavaOptions(
     Criterion criterion,
     JavaStrategy strategy,
     Work work,
+    boolean hasFixedBudget,
+    List<Fixture> fixtures,
     Optional<Samples> samples,
     boolean assertsAllCalls,
     Optional<JUnit> framework,

@@ -18,7 +18,6 @@ import org.farkas.app.jvm.existing.MeasuredClass;
 import org.farkas.app.jvm.existing.ProjectTests;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
-import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -195,7 +194,7 @@ final class JavaProject implements Project {
             classes,
             each -> installation.filter(it -> it.needsEffects(each)).isPresent(),
             user,
-            whole);
+            FinalTrial.budget(project, whole));
     if (installation.isPresent()) {
       installation.get().run(classes, effects, orphanedTests(), whole);
     } else if (options.install()) {
@@ -209,12 +208,17 @@ final class JavaProject implements Project {
         .toList();
   }
 
-  /** Small classes leave their time to large ones. Those without branches get what is left. */
+  @Override
+  public boolean sharesQueue() {
+    return true;
+  }
+
+  /** A suite costs much time however small its class is, so a short budget goes to large ones. */
   @Override
   public Comparator<Source> runOrder() {
     return project.totalMillis().isEmpty()
         ? Project.super.runOrder()
-        : Comparator.comparing(Source::mayWait).thenComparingLong(Source::weight);
+        : Comparator.comparingLong(it -> -it.weight());
   }
 
   @Override
@@ -309,8 +313,7 @@ final class JavaProject implements Project {
     /** Committed tests always run. */
     @Override
     public boolean mayWait() {
-      return weight == 1
-          && !Files.exists(options.out().resolve(entry.name()))
+      return !Files.exists(options.out().resolve(entry.name()))
           && code.moduleOf(entry)
               .filter(it -> Files.exists(new TestFolder(it).file(entry.name())))
               .isEmpty();
@@ -353,6 +356,7 @@ final class JavaProject implements Project {
                   ? ""
                   : platform.settings().environment())
               + (options.allowsEffects() ? " effects" : "")
+              + (options.fixtures().isEmpty() ? "" : options.fixtures())
               + options.samples().map(Samples::hash).orElse("")
               + measured.flatMap(OpenClass::gap).map(ClassGap::fingerprint).orElse("");
       String fingerprint = fingerprints.of(entry, settings);
@@ -382,13 +386,7 @@ final class JavaProject implements Project {
       return new Portable() {
         @Override
         public Done run(SearchTime time, QueuedFile file) {
-          return file.call(
-              Rank.SWEEP,
-              () -> {
-                try (var _ = Activity.CLASS.start()) {
-                  return run.run(subject(), fingerprint, sameCode, file);
-                }
-              });
+          return run.run(Module.this::subject, fingerprint, sameCode, file);
         }
 
         @Override

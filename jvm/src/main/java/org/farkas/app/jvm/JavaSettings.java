@@ -18,6 +18,7 @@ import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Samples;
 import org.farkas.job.options.Settings;
 import org.farkas.jvm.generate.Component;
+import org.farkas.jvm.pool.Fixture;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.jvm.systems.JavaCsbStdgSystem;
@@ -47,6 +48,8 @@ public final class JavaSettings {
         settings.convert(JavaSettings::criterion),
         strategy,
         work.ofPass(work.seed(), 1, work.minimisation()),
+        settings.has(Options.BUDGET),
+        settings.convert(all -> all.all(Options.FIXTURES).stream().map(Fixture::parse).toList()),
         settings.convert(Samples::of),
         settings.convert(RunOptions::assertsAllCalls),
         settings.convert(JavaSettings::framework),

@@ -15,6 +15,7 @@ import org.farkas.job.options.Values;
 import org.farkas.jvm.classes.ClassModel;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.mutants.ClassMutants;
+import org.farkas.jvm.pool.Fixture;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.run.WarmTools;
@@ -42,7 +43,13 @@ record OpenClass(
     Optional<ClassGap> gap) {
   static OpenClass of(JavaCode code, JavaCode.Entry entry, JavaOptions options) {
     OpenClass open =
-        of(code, entry, options.criterion(), options.framework(), options.allowUncontained());
+        of(
+            code,
+            entry,
+            options.criterion(),
+            options.framework(),
+            options.allowUncontained(),
+            options.fixtures());
     // Identity hash codes depend on what a JVM has run before.
     open.launcher.use(options.work().deterministic() ? WarmTools.NONE : code.tools);
     open.launcher.avoidEffects(options.install() && !options.allowsEffects());
@@ -55,9 +62,22 @@ record OpenClass(
       Criterion criterion,
       Optional<JUnit> framework,
       boolean allowUncontained) {
+    return of(code, entry, criterion, framework, allowUncontained, List.of());
+  }
+
+  private static OpenClass of(
+      JavaCode code,
+      JavaCode.Entry entry,
+      Criterion criterion,
+      Optional<JUnit> framework,
+      boolean allowUncontained,
+      List<Fixture> fixtures) {
     Path source = code.sourceOf(entry);
     ClassUnit unit = read(entry, source, criterion);
-    Catalog catalog = new Catalog(unit);
+    Catalog catalog =
+        new Catalog(
+            unit,
+            fixtures.stream().flatMap(it -> it.methodsOn(entry.classPath()).stream()).toList());
     boolean exceptions = criterion.parts().stream().anyMatch(ExceptionsCriterion.class::isInstance);
     Optional<ClassMutants> mutants =
         JavaOptions.hasMutants(criterion)

@@ -4,15 +4,14 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import org.farkas.jvm.agent.fakes.AnswerKey;
+import org.farkas.jvm.pool.Recipe;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Part;
-import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Usage;
 import org.jspecify.annotations.NullMarked;
 
@@ -81,8 +80,8 @@ public interface Choices {
     return List.of();
   }
 
-  /** The steps of an earlier test that made an instance; the first component is its id. */
-  default Optional<Map.Entry<Integer, Sequence>> known(JavaType type) {
+  /** The steps of an earlier test that made an instance. */
+  default Optional<Recipe> known(JavaType type) {
     return Optional.empty();
   }
 

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +18,7 @@ import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.FakeCalls;
 import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.pool.Recipe;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Collaborators;
 import org.farkas.jvm.sequence.JavaType;
@@ -37,10 +37,9 @@ public final class GuidedChoices implements Choices {
       Pattern.compile(
           "java\\.(io\\.\\w*File\\w*\\.<init>|nio\\.file\\.Paths?\\.(get|of))\\(Ljava/lang/String;");
   private static final long ID = 7;
-  private static final int MAX_KNOWN = 40;
+  private static final int MAX_KEYS = 40;
   private static final int MIN_FAILURES = 5;
   private static final int MAX_FAILURES = 20;
-  private static final int MAX_KNOWN_STEPS = 10;
 
   private static final List<Class<?>> USUAL_CLASSES =
       List.of(
@@ -63,9 +62,7 @@ public final class GuidedChoices implements Choices {
   private final Literals literals;
   private final Map<MethodFacts, Focus> focuses = new HashMap<>();
   private final Map<Operation, int[]> successesAndRuns = new HashMap<>();
-  private final Map<Class<?>, List<Map.Entry<Integer, Sequence>>> known = new LinkedHashMap<>();
-  private final List<Class<?>> knownClasses = new ArrayList<>();
-  private final List<Map.Entry<Integer, Sequence>> ofTests = new ArrayList<>();
+  private final KnownObjects objects;
   private final Set<Member> needed = new HashSet<>();
   private final Map<Method, List<AnswerKey>> keys = new HashMap<>();
   private final Set<String> slowSetters = new HashSet<>();
@@ -81,8 +78,13 @@ public final class GuidedChoices implements Choices {
     this.catalog = catalog;
     this.random = random;
     this.focus = new Focus(new Seeds(), List.of(), catalog.usage(), false);
+    this.objects = new KnownObjects(catalog, this);
     this.documents = new Documents(catalog.unit(), this);
     this.literals = new Literals(this, random, catalog.unit().constants());
+  }
+
+  public KnownObjects objects() {
+    return objects;
   }
 
   Literals literals() {
@@ -178,7 +180,7 @@ public final class GuidedChoices implements Choices {
         fake.operation()
             .fakedMethod(calls.method())
             .map(method -> keys.computeIfAbsent(method, _ -> new ArrayList<>()))
-            .filter(known -> known.size() < MAX_KNOWN && !known.contains(key))
+            .filter(known -> known.size() < MAX_KEYS && !known.contains(key))
             .ifPresent(known -> known.add(key));
       }
     }
@@ -191,6 +193,7 @@ public final class GuidedChoices implements Choices {
 
   /** Learns from a run, whose sequence ends with the step that failed, if one did. */
   public void learn(Sequence test, Messages.Result result) {
+    objects.countRun();
     result.seen().forEach(literals::observe);
     if (result.detail().startsWith(StopReasons.SLOW_SETTER)) {
       slowSetters.add(result.detail().substring(StopReasons.SLOW_SETTER.length()));
@@ -204,8 +207,10 @@ public final class GuidedChoices implements Choices {
       counts[1]++;
       if (i < result.completed() && (result.present().get(i) || step.type().raw() == void.class)) {
         counts[0]++;
-        if (isObject(step) && result.present().get(i) && (counts[0] < 4 || chance(0.02))) {
-          remember(test.prefix(result.completed()), step);
+        if (KnownObjects.isObject(step)
+            && result.present().get(i)
+            && (counts[0] < 4 || chance(0.02))) {
+          objects.remember(test.prefix(result.completed()), step);
         }
       }
     }
@@ -216,84 +221,9 @@ public final class GuidedChoices implements Choices {
     literals.adopt(values);
   }
 
-  /** Keeps for the whole search how a sequence from an existing test has made its objects. */
-  public void adopt(Sequence test, Messages.Result result) {
-    Sequence done = test.prefix(result.completed());
-    for (int i = 0; i < done.size(); i++) {
-      Step step = done.steps().get(i);
-      Sequence steps = construction(done, step);
-      if (isObject(step) && result.present().get(i) && isReusable(steps)) {
-        ofTests.add(Map.entry(step.id(), steps));
-      }
-    }
-  }
-
-  private static boolean isObject(Step step) {
-    return step.operation().member() != null && !JdkTypes.isAtomic(step.type().raw());
-  }
-
-  /** How an object was made, with the later calls on it. */
-  private static Sequence construction(Sequence test, Step made) {
-    return test.retaining(
-        each ->
-            each.id() == made.id()
-                || (each.operation().hasReceiver()
-                    && each.arguments().getFirst().equals(made.result())
-                    && isModifier(each)));
-  }
-
-  /** The answers of a collaborator suit one method only. */
-  private boolean isReusable(Sequence construction) {
-    return construction.steps().stream()
-        .noneMatch(
-            each ->
-                catalog.fakesData(each.operation())
-                    || catalog.collaborators().includes(each.type().raw()));
-  }
-
-  private void remember(Sequence test, Step made) {
-    Sequence steps = construction(test, made);
-    if (steps.size() <= MAX_KNOWN_STEPS && isReusable(steps)) {
-      List<Map.Entry<Integer, Sequence>> all =
-          known.computeIfAbsent(
-              made.type().raw(),
-              type -> {
-                knownClasses.add(type);
-                return new ArrayList<>();
-              });
-      if (all.size() == MAX_KNOWN) {
-        all.remove(random.nextInt(MAX_KNOWN));
-      }
-      all.add(Map.entry(made.id(), steps));
-    }
-  }
-
-  private static boolean isModifier(Step step) {
-    return step.type().raw() == void.class || step.arguments().size() > 1;
-  }
-
   @Override
-  public Optional<Map.Entry<Integer, Sequence>> known(JavaType type) {
-    List<Map.Entry<Integer, Sequence>> adopted =
-        !ofTests.isEmpty() && chance(0.3)
-            ? ofTests.stream().filter(each -> fits(each, type)).toList()
-            : List.of();
-    if (!adopted.isEmpty()) {
-      return Optional.of(any(adopted));
-    }
-    List<Class<?>> classes =
-        !complete && chance(0.4)
-            ? knownClasses.stream().filter(type.raw()::isAssignableFrom).toList()
-            : List.of();
-    if (classes.isEmpty()) {
-      return Optional.empty();
-    }
-    Map.Entry<Integer, Sequence> entry = any(known.getOrDefault(any(classes), List.of()));
-    return Optional.of(entry).filter(_ -> fits(entry, type));
-  }
-
-  private static boolean fits(Map.Entry<Integer, Sequence> made, JavaType type) {
-    return made.getValue().step(made.getKey()).type().fits(type);
+  public Optional<Recipe> known(JavaType type) {
+    return objects.choose(type);
   }
 
   @Override
@@ -344,7 +274,9 @@ public final class GuidedChoices implements Choices {
     if (!focus.types().isEmpty() && chance(0.5)) {
       return any(focus.types());
     }
-    return !knownClasses.isEmpty() && chance(0.25) ? any(knownClasses) : any(USUAL_CLASSES);
+    return !objects.classes().isEmpty() && chance(0.25)
+        ? any(objects.classes())
+        : any(USUAL_CLASSES);
   }
 
   /** Each family of means gets its share, however many members it has. */
@@ -394,6 +326,7 @@ public final class GuidedChoices implements Choices {
   }
 
   private enum Family {
+    FIXTURE(5),
     OWN(1),
     SUBTYPE(0.6),
     EXTERNAL(0.3),
@@ -406,7 +339,10 @@ public final class GuidedChoices implements Choices {
     }
   }
 
-  private static Family family(Operation means, Class<?> type) {
+  private Family family(Operation means, Class<?> type) {
+    if (catalog.isFixture(means)) {
+      return Family.FIXTURE;
+    }
     if (means.kind() == Kind.FAKE) {
       return Family.FAKE;
     }

@@ -18,6 +18,7 @@ import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Singletons;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Mutator {
   private static final int MAX_STEPS = 80;
   private static final int MAX_REPEATS = 20;
+  private static final int MAX_SETTERS = 10;
   private static final int ATTEMPTS_WITH_REAL_CLASSES = 20;
 
   private final Catalog catalog;
@@ -40,6 +42,8 @@ public final class Mutator {
   private final Map<MethodFacts, List<Operation>> modifiers = new HashMap<>();
   private final Map<Class<?>, List<Operation>> actions = new HashMap<>();
 
+  private boolean setsUp;
+
   public Mutator(Catalog catalog, GuidedChoices choices) {
     this.catalog = catalog;
     this.choices = choices;
@@ -49,11 +53,18 @@ public final class Mutator {
     this.flows = new ValueMutator(catalog, choices);
   }
 
+  /** Says whether new tests may first set up singletons, and the properties of their object. */
+  public Mutator settingUp(boolean wanted) {
+    setsUp = wanted;
+    return this;
+  }
+
   /** A new test that calls the method, if it can be reached. */
   public Sequence create(MethodFacts method) {
     choices.focus(method, Sequence.EMPTY);
     choices.setComplete(attempts.merge(method, 1, Integer::sum) == 1 || choices.chance(0.3));
     Sequence test = withHolders(appendEntry(written(method), method), method);
+    test = setsUp && test.size() > 0 ? withSingletons(withSetters(test, method), method) : test;
     test = choices.chance(0.4) ? withClassMocks(test, method) : test;
     choices.setComplete(false);
     while (test.size() > 0 && choices.chance(0.35)) {
@@ -103,6 +114,52 @@ public final class Mutator {
                 .parts()
                 .completed(new Step(0, each, JavaType.of(each.owner()), List.of(), List.of()), 1);
         builder.insert(mock, mock.arguments());
+      }
+    }
+    return builder.sequence();
+  }
+
+  /**
+   * At times sets the fields that the method reads. It rarely gets far without those that hold
+   * objects.
+   */
+  private Sequence withSetters(Sequence test, MethodFacts method) {
+    Step last = test.steps().getLast();
+    List<Operation> setters =
+        modifiers.computeIfAbsent(method, this::modifiersFor).stream()
+            .filter(
+                it ->
+                    it.hasReceiver()
+                        && it != last.operation()
+                        && it.owner() == last.operation().owner())
+            .filter(it -> it.name().startsWith("set") && it.parameters().size() == 1)
+            .toList();
+    if (!last.operation().hasReceiver() || setters.isEmpty() || !choices.chance(0.6)) {
+      return test;
+    }
+    SequenceBuilder builder = builder(test, test.size() - 1);
+    setters.stream()
+        .filter(it -> choices.chance(JdkTypes.isAtomic(it.parameters().getFirst()) ? 0.5 : 0.9))
+        .limit(MAX_SETTERS)
+        .forEachOrdered(it -> builder.callOn(test.objectOf(last), it));
+    return builder.sequence();
+  }
+
+  /** At times starts with calls that assign or change the singletons that the method reads. */
+  private Sequence withSingletons(Sequence test, MethodFacts method) {
+    SequenceBuilder builder = builder(test, 0);
+    for (Singletons.Singleton each : catalog.singletons().around(method)) {
+      if (!each.initialisers().isEmpty() && choices.chance(0.5)) {
+        builder.call(choices.any(each.initialisers()), false);
+      }
+      for (Operation accessor : each.accessors()) {
+        List<Operation> changes =
+            actionsOf(accessor.result()).stream().filter(it -> !it.parameters().isEmpty()).toList();
+        if (!changes.isEmpty() && choices.chance(0.25)) {
+          builder
+              .call(accessor, false)
+              .ifPresent(it -> builder.callOn(it, choices.weighted(changes, Mutator::promise)));
+        }
       }
     }
     return builder.sequence();

@@ -238,7 +238,7 @@ public final class SequenceBuilder {
     return inputs
         .of(raw, depth)
         .or(() -> layoutOf(type).map(layout -> elements(layout, depth)))
-        .or(() -> choices.known(type).map(known -> append(known.getValue()).get(known.getKey())))
+        .or(() -> choices.known(type).map(known -> append(known.steps()).get(known.id())))
         .or(() -> construct(type, depth));
   }
 

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -16,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots;
+import org.farkas.jvm.agent.inputs.Futures;
 import org.farkas.jvm.oracle.Probe.Source;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Catalog;
@@ -87,8 +90,10 @@ public final class Observation {
     ProbeExpander expander =
         new ProbeExpander(catalog, observers, calls, writable, new Candidate(test, first));
     List<Probe> roots = roots(test, first, setUp);
+    boolean races = races(test, first);
+    roots.removeIf(each -> races && each.source == Source.STATE);
     List<Probe> open = List.copyOf(roots);
-    roots.addAll(expander.staticState());
+    roots.addAll(races ? List.of() : expander.staticState());
     Set<Probe> known = new HashSet<>();
     for (int round = 0; round < MAX_DEPTH_OF_CALLS; round++) {
       Map<List<Object>, Integer> counts = new HashMap<>();
@@ -116,6 +121,16 @@ public final class Observation {
     List<Probe> chosen = threw ? selection.commands() : selection.chosen();
     Assertions spare = spare(test, roots, chosen);
     return new Result(checked(test, first, roots, chosen, runs), spare);
+  }
+
+  /**
+   * Whether another thread may still change the state, because the test has nothing to wait for.
+   */
+  private static boolean races(Sequence test, Messages.Result run) {
+    return run.detail().equals(Futures.PENDING)
+        && !Future.class.isAssignableFrom(test.steps().getLast().type().raw())
+        && test.steps().stream()
+            .noneMatch(it -> it.isFake() && Executor.class.isAssignableFrom(it.type().raw()));
   }
 
   private static boolean hasRoom(Probe probe, Map<List<Object>, Integer> counts) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.BaseStream;
@@ -101,7 +102,11 @@ final class ProbeExpander {
     if (Future.class.isAssignableFrom(step.type().raw())
         && probe.source == Source.RESULT
         && probe.after instanceof Expected.Present) {
-      steps.view(probe, View.FUTURE_VALUE, steps.argument(step.type(), Future.class, 0));
+      View value =
+          CompletableFuture.class.isAssignableFrom(step.type().raw())
+              ? View.JOINED
+              : View.FUTURE_VALUE;
+      steps.view(probe, value, steps.argument(step.type(), Future.class, 0));
       return;
     }
     if (probe.depth == 0

@@ -34,6 +34,7 @@ public enum View {
   COLLECTED("collected", Collectors.class, "%1$s.collect(%3$s.toList())"),
   FILE_TEXT("fileText", Files.class, "new String(%3$s.readAllBytes(%1$s), \"UTF-8\")"),
   FUTURE_VALUE("futureValue", null, "%1$s.get()"),
+  JOINED("joined", null, "%1$s.join()"),
   /** The arguments of {@code assertEquals}, for the contract of {@code hashCode}. */
   EQUAL_HASHES("equalHashes", null, "%2$s.hashCode(), %1$s.hashCode()"),
   /** The arguments of {@code assertNotEquals}, for objects that are not equal. */

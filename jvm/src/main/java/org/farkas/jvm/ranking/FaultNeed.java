@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum FaultNeed {
   NULL("a null"),
+  UNSET("a field that is not set"),
   ANSWER("an answer that the real collaborator may never give"),
   EXTREME("an extreme number"),
   STATE("a state that may never occur"),

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.classes.NullCause;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.sequence.Catalog;
@@ -42,7 +43,7 @@ public final class FaultNeeds {
       return Optional.empty();
     }
     if (findings.isMisuse(test)) {
-      return Optional.of(FaultNeed.NULL);
+      return Optional.of(leavesFieldUnset(test) ? FaultNeed.UNSET : FaultNeed.NULL);
     }
     if (steps(test).anyMatch(each -> each.isFake() && givesAnswer(each, test))) {
       return Optional.of(FaultNeed.ANSWER);
@@ -56,7 +57,20 @@ public final class FaultNeeds {
     if (steps(test).anyMatch(this::forcesState)) {
       return Optional.of(FaultNeed.STATE);
     }
-    return test.thrown().filter(each -> !isMistakeOfCode(each, test)).map(_ -> FaultNeed.INPUT);
+    return test.thrown()
+        .filter(
+            each ->
+                !isMistakeOfCode(each, test)
+                    && !new CheckedInputs(catalog).cause(each, test.sequence().steps().getLast()))
+        .map(_ -> FaultNeed.INPUT);
+  }
+
+  private static boolean leavesFieldUnset(Candidate test) {
+    return !test.sequence().passesNull()
+        && test.thrown()
+            .flatMap(it -> NullCause.in(it.message()))
+            .filter(it -> !it.isResult() && !it.isVariable())
+            .isPresent();
   }
 
   /** Whether the test has spoilt a value before it passes it, such as a stream that it closes. */

@@ -6,8 +6,11 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.farkas.base.Budget;
@@ -38,6 +41,9 @@ public final class ChildJvm implements AutoCloseable {
 
   private static final int KILLED = 128 + 9;
 
+  /** A test that has ended so many JVMs is not run again. */
+  private static final int MAX_DEATHS = 2;
+
   private final Launcher launcher;
   private final Environment environment;
   private final Messages.Setup setup;
@@ -45,6 +51,10 @@ public final class ChildJvm implements AutoCloseable {
   private BitSet wanted = new BitSet();
   private @Nullable Result initialisation;
   private boolean retried;
+  private boolean closed;
+
+  /** By test, the results of its runs that have ended a JVM. */
+  private final Map<Object, List<Result>> deaths = new HashMap<>();
 
   private static final class Connection implements Closeable {
     final Process process;
@@ -105,11 +115,23 @@ public final class ChildJvm implements AutoCloseable {
     this.launcher = launcher;
     this.environment = environment;
     this.setup = setup;
-    this.connection =
-        launcher
-            .tools()
-            .take(launcher.kind(environment, setup.tests()), Connection.class)
-            .orElseGet(() -> new Connection(launcher.start(environment, setup.tests())));
+    this.connection = connect(launcher, environment, setup);
+  }
+
+  private static Connection connect(
+      Launcher launcher, Environment environment, Messages.Setup setup) {
+    return launcher
+        .tools()
+        .take(launcher.kind(environment, setup.tests()), Connection.class)
+        .orElseGet(() -> new Connection(launcher.start(environment, setup.tests())));
+  }
+
+  /** Takes a JVM again after {@link #close}. It loads the classes anew. */
+  public void reopen() {
+    if (closed) {
+      connection = connect(launcher, environment, setup);
+      closed = false;
+    }
   }
 
   /** The run of the static initialiser of the class under test. */
@@ -149,6 +171,29 @@ public final class ChildJvm implements AutoCloseable {
    * machine each switch between the two processes takes longer than a run.
    */
   public List<Result> runSome(List<? extends Record> requests) {
+    List<? extends Record> harmless =
+        requests.stream()
+            .takeWhile(it -> deaths.isEmpty() || !deaths.containsKey(testOf(it)))
+            .toList();
+    if (!harmless.isEmpty() || requests.isEmpty()) {
+      return send(harmless);
+    }
+    Record suspect = requests.getFirst();
+    return lastDeath(suspect).map(List::of).orElseGet(() -> send(List.of(suspect)));
+  }
+
+  /** How a test has ended its JVM, if it has done so too often. */
+  private Optional<Result> lastDeath(Record request) {
+    return Optional.ofNullable(deaths.get(testOf(request)))
+        .filter(it -> it.size() >= MAX_DEATHS)
+        .map(List::getLast);
+  }
+
+  private static Object testOf(Record request) {
+    return request instanceof Messages.Run run ? run.calls() : request;
+  }
+
+  private List<Result> send(List<? extends Record> requests) {
     prepare();
     List<Result> results = new ArrayList<>();
     try {
@@ -170,7 +215,12 @@ public final class ChildJvm implements AutoCloseable {
         return results;
       }
       if (code != ChildMain.THREADS_EXIT_CODE) {
-        results.add(Objects.requireNonNullElse(connection.halted, lost(code)));
+        Result last = Objects.requireNonNullElse(connection.halted, lost(code));
+        requests.stream()
+            .skip(results.size())
+            .limit(1)
+            .forEach(it -> deaths.computeIfAbsent(testOf(it), _ -> new ArrayList<>()).add(last));
+        results.add(last);
       }
       restart();
     }
@@ -271,6 +321,10 @@ public final class ChildJvm implements AutoCloseable {
 
   @Override
   public void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
     if (connection.waiting) {
       connection.close();
     } else {

@@ -101,6 +101,14 @@ public final class Launcher {
         : Optional.of(new Launcher(unit, exceptions, scratch, allowUncontained, platform));
   }
 
+  /** The same for the candidates of another class on its class path. */
+  public Launcher forUnit(ClassUnit other) {
+    Launcher launcher = new Launcher(other, false, scratch, allowUncontained, platform);
+    launcher.use(tools);
+    launcher.avoidEffects(avoidsEffects);
+    return launcher;
+  }
+
   private List<String> sharing() {
     return tools.equals(WarmTools.NONE)
         ? List.of()

@@ -22,7 +22,11 @@ public record TestPlatform(JUnit junit, Jdk jdk, TestSettings settings) {
 
   /** What minimising and trying the suite of a class usually takes in new JVMs. */
   public long deliveryMillis(ClassPath path) {
-    long trial = path.hasMockito() ? MOCKITO_TRIAL_MILLIS : TRIAL_MILLIS;
-    return MINIMISING_MILLIS + trial * (jdk.isOther() ? 3 : 2);
+    return MINIMISING_MILLIS + startMillis(path);
+  }
+
+  /** The part of that which warm JVMs save. */
+  public long startMillis(ClassPath path) {
+    return (path.hasMockito() ? MOCKITO_TRIAL_MILLIS : TRIAL_MILLIS) * (jdk.isOther() ? 3 : 2);
   }
 }

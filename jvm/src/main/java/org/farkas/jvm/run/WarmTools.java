@@ -24,8 +24,8 @@ public final class WarmTools implements AutoCloseable {
   /** Closes each tool after its first use. */
   public static final WarmTools NONE = new WarmTools(0);
 
-  /** As many as two classes need at once. */
-  private static final int MAX_IDLE = 16;
+  /** As many as two classes each of two modules need at once. */
+  private static final int MAX_IDLE = 28;
 
   /** A contained process dies with the thread that has started it, so that one never ends. */
   private static final ExecutorService STARTER =

@@ -66,7 +66,7 @@ public final class ClassFitness implements Fitness<Candidate> {
   private int batch = MIN_BATCH;
 
   /** What one operation may waste at the start. */
-  private final long wasteNanos;
+  private long wasteNanos;
 
   ClassFitness(
       Catalog catalog,
@@ -75,11 +75,7 @@ public final class ClassFitness implements Fitness<Candidate> {
       Budget budget,
       BiConsumer<Sequence, Messages.Result> learner) {
     this.learner = learner;
-    this.wasteNanos =
-        Math.min(
-                NANOS_PER_RESTART / 1_000_000,
-                budget.remainingMillis() / Math.clamp(catalog.entryPoints().all().size(), 2, 10))
-            * 1_000_000;
+    this.wasteNanos = wasteNanos(catalog, budget);
     this.catalog = catalog;
     this.goals = goals;
     this.jvm = jvm;
@@ -87,6 +83,18 @@ public final class ClassFitness implements Fitness<Candidate> {
     this.findings = new Findings(catalog);
     this.mainPaths = new MainPaths(catalog);
     this.obstacles = new GoalObstacles(catalog, goals);
+  }
+
+  private static long wasteNanos(Catalog catalog, Budget budget) {
+    long millis = budget.remainingMillis() / Math.clamp(catalog.entryPoints().all().size(), 2, 10);
+    return Math.min(NANOS_PER_RESTART / 1_000_000, millis) * 1_000_000;
+  }
+
+  /** Starts a further time slice of the search. */
+  void resume(Budget slice) {
+    budget = slice;
+    batch = MIN_BATCH;
+    wasteNanos = Math.max(wasteNanos, wasteNanos(catalog, slice));
   }
 
   /** Measures whole chains of branches. To be called before the first evaluation. */

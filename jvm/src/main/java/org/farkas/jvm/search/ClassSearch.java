@@ -1,13 +1,14 @@
 package org.farkas.jvm.search;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
@@ -20,29 +21,29 @@ import org.farkas.jvm.generate.GuidedChoices;
 import org.farkas.jvm.generate.Mutator;
 import org.farkas.jvm.generate.PlainOperators;
 import org.farkas.jvm.generate.TestSeeds;
+import org.farkas.jvm.pool.ObjectPool;
 import org.farkas.jvm.relaxed.DeadBranches;
 import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 
-/** The search of one class. It credits no coverage: only the run of the compiled suite does. */
+/**
+ * The search of one class. It credits no coverage: only the run of the compiled suite does. Either
+ * {@link #run} it once, or {@link #start} it, {@link #resume} it for any number of time slices, and
+ * {@link #finish} it.
+ *
+ * <p>The file is long because the phases of all strategies share one archive and random stream.
+ */
 @NullMarked
 public final class ClassSearch {
   private static final int SEED_SHARE = 3;
   private static final int JTEXPERT_SHARE = 20;
   private static final int JTEXPERT_ROUNDS = 3;
   private static final long JTEXPERT_MILLIS = 3_000;
-
-  /**
-   * The search gives up after this many runs without progress for each open target, and one more.
-   */
-  private static final int RUNS_PER_OPEN_TARGET = 15_000;
-
-  /** Runs for the goals that only improve the suite. */
-  private static final int RUNS_PER_EXTRA_GOAL = 300;
 
   /** The portfolio asks the solver about a goal once this many offspring have missed it. */
   private static final int OFFSPRING_UNTIL_STALLED = 200;
@@ -55,26 +56,43 @@ public final class ClassSearch {
   /** After this many runs without progress, mocks also stand in for data. */
   private static final int RUNS_UNTIL_MOCKED_DATA = 800;
 
+  /** After this many runs without progress, a missing type gets a search of its own. */
+  private static final int RUNS_UNTIL_TYPE_SEARCH = 150;
+
   private static final int TESTS_TO_LOAD_CLASSES = 20;
   private static final long MIN_RUNS_PER_GOAL = 40;
-  private static final long MIN_RUNS = 500;
+
   private static final long RUNS_UNTIL_RECHECK = 10_000;
 
   private final Catalog catalog;
   private final Goals goals;
   private final ChildJvm jvm;
-  private final Budget budget;
+  private final long seed;
   private final RandomGenerator random;
-  private final Progress progress;
+  private final SearchProgress progress;
   private final GuidedChoices choices;
   private final FailedRuns failed;
   private final ClassFitness fitness;
   private final Archive<Candidate> archive;
   private final DeadBranches dead;
-  private Supplier<Budget> overtime = () -> Budget.ofMillis(0);
+  private final Deque<Sequence> seeds = new ArrayDeque<>();
+
+  private Budget budget;
+  private Optional<SharedObjects> shared = Optional.empty();
+
+  /** Empty before the start, and if the class cannot be initialised. */
+  private Optional<Engine> engine = Optional.empty();
+
+  private long runsAtRecheck;
+  private boolean expertTried;
   private boolean proofsTried;
-  private int lastOpen = -1;
-  private long runsAtProgress;
+
+  private record Engine(
+      JavaStrategy strategy,
+      ModelBank models,
+      Variation<Candidate> variation,
+      HybridVariation hybrid,
+      DynaMosa<Candidate> evolution) {}
 
   public ClassSearch(
       Catalog catalog, Goals goals, ChildJvm jvm, Budget budget, long seed, Progress progress) {
@@ -82,8 +100,9 @@ public final class ClassSearch {
     this.goals = goals;
     this.jvm = jvm;
     this.budget = budget;
+    this.seed = seed;
     this.random = new SplittableRandom(seed);
-    this.progress = progress;
+
     this.dead = new DeadBranches(catalog.unit(), progress);
     this.choices = new GuidedChoices(catalog, random);
     this.failed = new FailedRuns(catalog, choices);
@@ -92,6 +111,7 @@ public final class ClassSearch {
         new Archive<>(
             goals.searchable(),
             goal -> goals.isEscape(goal) ? Integer.MAX_VALUE : ClassFitness.FAULT_COST - 1);
+    this.progress = new SearchProgress(goals, archive, fitness, dead, progress);
   }
 
   /**
@@ -112,9 +132,18 @@ public final class ClassSearch {
     failed.note(new Candidate(test, result));
   }
 
-  /** Lets it go on if the loading of classes has left it only a few runs. */
-  public void allowOvertime(Supplier<Budget> more) {
-    overtime = more;
+  /** Lets it exchange objects with other searches, and search other classes for a missing type. */
+  public void share(ObjectPool pool, Launcher launcher) {
+    shared =
+        Optional.of(
+            new SharedObjects(
+                new TypeSearch(catalog, choices.objects(), pool, launcher, seed),
+                fitness.obstacles()));
+  }
+
+  /** Shows its counts there from now on. */
+  public void reportTo(Progress display) {
+    progress.reportTo(display);
   }
 
   public ClassFitness fitness() {
@@ -137,7 +166,14 @@ public final class ClassSearch {
   }
 
   /** The same, starting from what the project's own tests do. */
-  public Map<Integer, Evaluation<Candidate>> run(JavaStrategy strategy, TestSeeds seeds) {
+  public Map<Integer, Evaluation<Candidate>> run(JavaStrategy strategy, TestSeeds tests) {
+    start(strategy, tests);
+    engine.ifPresent(this::runOnce);
+    return result();
+  }
+
+  /** Prepares the search, and runs the static initialiser. */
+  public void start(JavaStrategy strategy, TestSeeds tests) {
     DebugLog.log("search of %s starts: %s", catalog.unit().name(), strategy);
     Messages.Result initialisation = jvm.initialisation();
     if (initialisation.end() != Messages.End.RETURNED) {
@@ -148,7 +184,7 @@ public final class ClassSearch {
               initialisation.thrown() == null
                   ? initialisation.detail()
                   : "throws " + initialisation.thrown().type());
-      return archive.tests();
+      return;
     }
     archive.offer(
         new Evaluation<>(
@@ -161,13 +197,33 @@ public final class ClassSearch {
     Optional<ChainFitness> chains =
         strategy.fitness().map(each -> new ChainFitness(goals, models, each, budget));
     chains.ifPresent(fitness::guideBy);
-    Variation<Candidate> variation = variation(new Mutator(catalog, choices), chains);
+    Variation<Candidate> variation =
+        new SequenceVariation(
+            goals,
+            new Mutator(catalog, choices).settingUp(strategy.isDefault()),
+            failed,
+            fitness.obstacles(),
+            chains,
+            random);
     int patience = strategy.usesJtExpert() ? OFFSPRING_UNTIL_STALLED : 0;
     HybridVariation hybrid =
         new HybridVariation(variation, strategy.hybrid(), patience, models, choices, budget);
-    DynaMosa<Candidate> evolution = new DynaMosa<>(fitness, hybrid, archive, random);
-    runSeeds(seeds, evolution);
-    long millis = budget.remainingMillis();
+    engine =
+        Optional.of(
+            new Engine(
+                strategy,
+                models,
+                variation,
+                hybrid,
+                new DynaMosa<>(fitness, hybrid, archive, random)));
+    choices.adopt(tests.literals());
+    seeds.addAll(tests.sequences());
+  }
+
+  private void runOnce(Engine parts) {
+    JavaStrategy strategy = parts.strategy();
+    DynaMosa<Candidate> evolution = parts.evolution();
+    runSeeds(evolution);
     if (strategy.usesJtExpert() && !strategy.evolves()) {
       runJtExpert(strategy, evolution);
     } else if (strategy.isPlain()) {
@@ -175,52 +231,126 @@ public final class ClassSearch {
       PlainGenetic plain =
           new PlainGenetic(goals, operators, new Mutator(catalog, choices), evolution::add);
       HybridVariation solving =
-          new HybridVariation(plain, strategy.hybrid(), 0, models, operators.choices(), budget);
-      while (!budget.exhausted() && !done()) {
+          new HybridVariation(
+              plain, strategy.hybrid(), 0, parts.models(), operators.choices(), budget);
+      while (!budget.exhausted() && !progress.isDone()) {
         plain.round(archive.open(), solving, budget::exhausted);
       }
     } else if (!strategy.usesJtExpert()) {
-      populate(evolution, hybrid);
+      populate(evolution, parts.hybrid());
     }
     if (strategy.evolves()) {
-      for (Budget part : List.of(budget.slice(millis * 3 / 5), budget)) {
-        while (!part.exhausted() && !done()) {
-          choices.setStalled(fitness.runs() - runsAtProgress > RUNS_UNTIL_MOCKED_DATA);
-          evolution.generation();
-          if (!proofsTried && fitness.runs() - runsAtProgress > RUNS_UNTIL_PROOFS) {
-            prove(strategy, evolution, variation);
-            // It builds real objects of any kind, whose classes would use up a short budget.
-            if (strategy.usesJtExpert() && budget.remainingMillis() > JTEXPERT_MILLIS) {
-              runJtExpert(strategy, evolution);
-            }
-          }
-        }
-        if (part != budget && !budget.exhausted() && fitness.runs() > RUNS_UNTIL_RECHECK) {
-          recheck();
-        }
-      }
-      Budget extra = overtime.get();
-      fitness.chargeTo(extra);
-      while (fitness.runs() < MIN_RUNS && !extra.exhausted() && !done()) {
-        evolution.generation();
-      }
-      fitness.chargeTo(budget);
-      choices.setStalled(false);
-      lookForFaults(evolution, variation);
+      evolve(parts, /* seeksTypes= */ true);
+      lookForFaults(evolution, parts.variation());
     }
+  }
+
+  /**
+   * Goes on with the default strategy for one time slice.
+   *
+   * @param seeksTypes whether it searches for a missing type, or leaves that to the other classes
+   */
+  public void resume(Budget slice, boolean seeksTypes) {
+    use(slice);
+    choices.objects().refresh();
+    engine.ifPresent(
+        parts -> {
+          runSeeds(parts.evolution());
+          evolve(parts, seeksTypes);
+        });
+  }
+
+  /** Uses a last slice for the calls that still have no test, and for faults. */
+  public Map<Integer, Evaluation<Candidate>> finish(Budget slice) {
+    if (openTargets().isEmpty()) {
+      resume(slice, /* seeksTypes= */ true);
+    }
+    use(slice);
+    engine.ifPresent(parts -> lookForFaults(parts.evolution(), parts.variation()));
+    return result();
+  }
+
+  /** Replaces its budget. */
+  public void use(Budget slice) {
+    budget = slice;
+    fitness.resume(slice);
+  }
+
+  private Map<Integer, Evaluation<Candidate>> result() {
     dead.checkAgainst(archive.tests().keySet());
     DebugLog.log(
-        "search ends after %d runs: %d goals reached", fitness.runs(), archive.tests().size());
+        "search of %s ends after %d runs: %d goals reached",
+        catalog.unit().name(), fitness.runs(), archive.tests().size());
     return archive.tests();
   }
 
-  private void runSeeds(TestSeeds seeds, DynaMosa<Candidate> evolution) {
-    choices.adopt(seeds.literals());
+  /** Whether it has reached all goals, or has given up. */
+  public boolean isDone() {
+    return engine.isEmpty() || progress.isDone();
+  }
+
+  /** The targets that it still looks for. */
+  public BitSet openTargets() {
+    return progress.openTargets();
+  }
+
+  /** Whether a goal takes an object that no search has built yet. */
+  public boolean waitsForType(int goal) {
+    return shared.filter(it -> it.blocks(goal)).isPresent();
+  }
+
+  /** The number of different tests that it keeps. */
+  public int tests() {
+    return progress.tests();
+  }
+
+  private void evolve(Engine parts, boolean seeksTypes) {
+    proofsTried = false;
+    boolean seeks = seeksTypes;
+    for (Budget part : List.of(budget.slice(budget.remainingMillis() * 3 / 5), budget)) {
+      while (!part.exhausted() && !progress.isDone()) {
+        long stalledRuns = progress.runsSinceProgress();
+        if (seeks && stalledRuns > RUNS_UNTIL_TYPE_SEARCH) {
+          seeks = false;
+          shared.ifPresent(it -> it.findMissingTypes(archive.open(), budget));
+        }
+        choices.setStalled(stalledRuns > RUNS_UNTIL_MOCKED_DATA);
+        parts.evolution().generation();
+        if (progress.runsSinceProgress() > RUNS_UNTIL_PROOFS) {
+          afterStall(parts);
+        }
+      }
+      if (part != budget
+          && !budget.exhausted()
+          && fitness.runs() - runsAtRecheck > RUNS_UNTIL_RECHECK) {
+        runsAtRecheck = fitness.runs();
+        recheck();
+      }
+    }
+    choices.setStalled(false);
+    shared.ifPresent(it -> it.publish(archive.tests()));
+  }
+
+  private void runSeeds(DynaMosa<Candidate> evolution) {
     Budget phase = budget.slice(budget.remainingMillis() / SEED_SHARE);
-    for (Sequence seed : seeds.sequences()) {
-      if (!phase.exhausted()) {
-        Candidate run = evolution.add(List.of(new Candidate(seed, null))).getFirst().test();
-        Optional.ofNullable(run.result()).ifPresent(each -> choices.adopt(run.sequence(), each));
+    while (!seeds.isEmpty() && !phase.exhausted()) {
+      Candidate run =
+          evolution.add(List.of(new Candidate(seeds.removeFirst(), null))).getFirst().test();
+      Optional.ofNullable(run.result())
+          .ifPresent(each -> choices.objects().adopt(run.sequence(), each));
+    }
+  }
+
+  /** The prover runs once in each time slice, and JTExpert once in all. */
+  private void afterStall(Engine parts) {
+    if (!proofsTried) {
+      prove(parts.strategy(), parts.evolution(), parts.variation());
+      // It builds real objects of any kind, whose classes would use up a short budget.
+      if (!expertTried
+          && parts.strategy().usesJtExpert()
+          && budget.remainingMillis() > JTEXPERT_MILLIS) {
+        expertTried = true;
+        runJtExpert(parts.strategy(), parts.evolution());
       }
     }
   }
@@ -230,7 +360,9 @@ public final class ClassSearch {
     Budget phase =
         strategy.evolves() ? budget.slice(budget.remainingMillis() / JTEXPERT_SHARE) : budget;
     for (int round = 0;
-        (round < JTEXPERT_ROUNDS || !strategy.evolves()) && !phase.exhausted() && !done();
+        (round < JTEXPERT_ROUNDS || !strategy.evolves())
+            && !phase.exhausted()
+            && !progress.isDone();
         round++) {
       expert.round(archive.open(), phase::exhausted);
     }
@@ -291,75 +423,5 @@ public final class ClassSearch {
       before.keySet().forEach(archive::withdraw);
       again.forEach(archive::offer);
     }
-  }
-
-  private boolean done() {
-    BitSet open = (BitSet) archive.open().clone();
-    int all = open.cardinality();
-    open.and(goals.targets());
-    if (all != lastOpen) {
-      lastOpen = all;
-      runsAtProgress = fitness.runs();
-      DebugLog.log("%d goals are open after %d runs", all, runsAtProgress);
-      int covered = (int) goals.targets().stream().filter(archive.tests()::containsKey).count();
-      progress.changed(
-          covered,
-          dead.proved().size(),
-          goals.targets().cardinality() - covered - dead.proved().size(),
-          (int)
-              archive.tests().values().stream()
-                  .mapToInt(System::identityHashCode)
-                  .distinct()
-                  .count());
-    }
-    long patience =
-        open.isEmpty()
-            ? RUNS_PER_EXTRA_GOAL * (long) all
-            : RUNS_PER_OPEN_TARGET * (open.cardinality() + 1L);
-    return all == 0 || fitness.runs() - runsAtProgress > patience;
-  }
-
-  private Variation<Candidate> variation(Mutator mutator, Optional<ChainFitness> chains) {
-    return new Variation<>() {
-      @Override
-      public Candidate create(int goal) {
-        return failed
-            .near(goals.method(goal))
-            .filter(_ -> !fitness.obstacles().isApproached(goal) && random.nextBoolean())
-            .map(test -> mutate(test, goal))
-            .orElseGet(() -> new Candidate(mutator.create(goals.method(goal)), null));
-      }
-
-      @Override
-      public Candidate mutate(Candidate test, int goal) {
-        Sequence grown =
-            test.result() != null && test.thrown().isPresent() && random.nextBoolean()
-                ? mutator.grown(test.sequence(), test.result())
-                : test.sequence();
-        if (!grown.equals(test.sequence())) {
-          return new Candidate(grown, null);
-        }
-        if (test.result() != null
-            && !test.crashes()
-            && test.mayLackValues()
-            && random.nextInt(3) == 0) {
-          Sequence repaired = mutator.repair(test.sequence(), test.result(), goals.method(goal));
-          if (!repaired.equals(test.sequence())) {
-            return new Candidate(repaired, null);
-          }
-        }
-        Messages.Comparison hint =
-            goals
-                .comparison(test, goal)
-                .or(() -> chains.flatMap(each -> each.obstacle(goal, test)))
-                .orElse(null);
-        return new Candidate(mutator.mutate(test.sequence(), goals.method(goal), hint), null);
-      }
-
-      @Override
-      public Candidate cross(Candidate first, Candidate second) {
-        return new Candidate(mutator.cross(first.sequence(), second.sequence()), null);
-      }
-    };
   }
 }

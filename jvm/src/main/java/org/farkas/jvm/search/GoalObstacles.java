@@ -19,6 +19,7 @@ import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Visibility;
 import org.farkas.model.OpenReason;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,6 +34,7 @@ public final class GoalObstacles {
   private final Map<Operation, String> failures = new HashMap<>();
   private final Map<Operation, String> stops = new HashMap<>();
   private final Map<Integer, String> stoppedAt = new HashMap<>();
+  private final Map<Integer, Integer> stepsUntilStop = new HashMap<>();
   private final Map<Integer, Messages.Thrown> thrownAfter = new HashMap<>();
   private final Barriers barriers;
   private final ClockReads clock;
@@ -67,7 +69,7 @@ public final class GoalObstacles {
     boolean stopped = result.end() == End.STOPPED || result.end() == End.CRASHED;
     if (stopped) {
       stops.put(test.steps().getLast().operation(), result.detail());
-      goals.coveredBy(result).stream().forEach(goal -> stoppedAt.put(goal, result.detail()));
+      goals.coveredBy(result).stream().forEach(goal -> noteStop(goal, test, result));
     } else {
       covered.or(credited);
     }
@@ -88,7 +90,7 @@ public final class GoalObstacles {
       for (int goal : goals.onEdge(each.edge())) {
         compared.set(goal);
         if (each.distance() == 0 && stopped) {
-          stoppedAt.put(goal, result.detail());
+          noteStop(goal, test, result);
         } else if (each.distance() == 0) {
           taken.set(goal);
           if (thrown != null) {
@@ -99,9 +101,35 @@ public final class GoalObstacles {
     }
   }
 
+  /** In a longer test, another call may be what has stopped the run. */
+  private void noteStop(int goal, Sequence test, Messages.Result result) {
+    if (stepsUntilStop.merge(goal, test.size(), Math::min) == test.size()) {
+      stoppedAt.put(goal, result.detail());
+    }
+  }
+
   /** Whether a run has covered a goal, or has reached its condition. */
   boolean isApproached(int goal) {
     return compared.get(goal) || covered.get(goal);
+  }
+
+  /**
+   * The project's types that the calls for a goal take, and of which no run has had a real object.
+   * If the receiver is missing, so are the types that its constructors take.
+   */
+  Stream<Class<?>> missingTypes(int goal) {
+    return catalog.entryPoints().nearest(goals.method(goal)).stream()
+        .flatMap(
+            entry ->
+                Stream.concat(
+                    Stream.of(entry),
+                    entry.hasReceiver() && !isInstantiated(entry.owner())
+                        ? catalog.meansOf(entry.owner()).stream()
+                        : Stream.empty()))
+        .flatMap(it -> it.parameters().stream())
+        .distinct()
+        .filter(it -> !it.isArray() && !Visibility.isJdk(it) && !catalog.isOfLibrary(it))
+        .filter(it -> !isInstantiated(it) && !catalog.collaborators().includes(it));
   }
 
   /** Why a unit has no test at all. */

@@ -29,6 +29,11 @@ public record JavaStrategy(
     return new JavaStrategy(PORTFOLIO, EnumSet.allOf(Component.class), Optional.empty(), hybrid);
   }
 
+  /** Only the default search runs in slices, and takes objects and seeds from elsewhere. */
+  public boolean isDefault() {
+    return name.equals(PORTFOLIO);
+  }
+
   boolean evolves() {
     return !name.equals(JTEXPERT) && !isPlain();
   }

@@ -3,6 +3,7 @@ package org.farkas.jvm.sequence;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ public final class Catalog {
   private static final int MAX_OF_LIBRARY = 20;
 
   private final ClassUnit unit;
+  private final List<Method> fixtures;
   private final Class<?> top;
   private final Visibility visibility;
   private final Operations operations;
@@ -48,6 +50,7 @@ public final class Catalog {
   private final Collaborators collaborators;
   private final Settables settables;
   private final ClassMocks classMocks;
+  private final Singletons singletons;
   private final Map<MethodFacts, Usage> usages = new HashMap<>();
   private final Map<Class<?>, List<Operation>> means = new HashMap<>();
   private final Map<Operation, Boolean> deprecated = new HashMap<>();
@@ -59,7 +62,13 @@ public final class Catalog {
    * @throws DiagnosticException if its top-level class cannot be loaded
    */
   public Catalog(ClassUnit unit) {
+    this(unit, List.of());
+  }
+
+  /** The same with static methods that the user names to build objects. */
+  public Catalog(ClassUnit unit, List<Method> fixtures) {
     this.unit = unit;
+    this.fixtures = fixtures;
     this.top = unit.classPath().require(unit.name());
     this.visibility = new Visibility(top.getPackageName(), unit.release());
     this.operations = new Operations(visibility);
@@ -71,6 +80,11 @@ public final class Catalog {
     this.collaborators = new Collaborators(this, classes);
     this.settables = new Settables(this, classes);
     this.classMocks = new ClassMocks(this, classes);
+    this.singletons = new Singletons(this, classes);
+  }
+
+  public Singletons singletons() {
+    return singletons;
   }
 
   public ClassMocks classMocks() {
@@ -194,6 +208,7 @@ public final class Catalog {
   public boolean isDetour(Operation operation) {
     return isDeprecated(operation)
         || (!isUnderTest(operation.owner())
+            && !isFixture(operation)
             && operation.owner() != Inputs.class
             && !Visibility.isJdk(operation.owner())
             && !collaborators.includes(operation.owner()));
@@ -224,7 +239,7 @@ public final class Catalog {
     List<Operation> known = means.get(type);
     if (known == null) {
       try {
-        known = findMeans(type);
+        known = Stream.concat(fixturesOf(type), findMeans(type).stream()).distinct().toList();
       } catch (LinkageError | TypeNotPresentException e) {
         DebugLog.log("%s cannot be created: %s", type, e);
         known = List.of(); // a dependency of the type is missing
@@ -232,6 +247,23 @@ public final class Catalog {
       means.put(type, known);
     }
     return known;
+  }
+
+  public List<Method> fixtures() {
+    return fixtures;
+  }
+
+  public boolean isFixture(Operation operation) {
+    return operation.member() instanceof Method method && fixtures.contains(method);
+  }
+
+  private Stream<Operation> fixturesOf(Class<?> type) {
+    return fixtures.stream()
+        .filter(each -> type != Object.class && type.isAssignableFrom(each.getReturnType()))
+        .flatMap(
+            each ->
+                operations.of(each.getDeclaringClass()).stream()
+                    .filter(it -> each.equals(it.member())));
   }
 
   private List<Operation> findMeans(Class<?> type) {
@@ -246,7 +278,10 @@ public final class Catalog {
     if (type.isEnum() && visibility.allows(type)) {
       return own(type, type).filter(each -> each.kind() == Messages.Kind.GET_FIELD).toList();
     }
-    boolean madeByJdk = !found.isEmpty();
+    // The JDK's own implementations of other abstract types may all be hard to build.
+    boolean madeByJdk =
+        !found.isEmpty()
+            && (JdkTypes.isPlainValue(type) || !Modifier.isAbstract(type.getModifiers()));
     if (type != Object.class && !madeByJdk) {
       subtypesOf(type).forEach(each -> own(each, type).forEach(found::add));
       external(type).forEach(found::add);

@@ -1,5 +1,6 @@
 package org.farkas.jvm.sequence;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.Socket;
@@ -92,10 +93,19 @@ final class Fakes {
         .filter(
             each ->
                 operations.isUsable(each)
-                    || ((Modifier.isProtected(each.getModifiers()) || type == Socket.class)
-                        && each.getParameterCount() == 0))
+                    || (type == Socket.class ? each.getParameterCount() == 0 : isInherited(each)))
         .map(each -> Operation.faking(type, each, Style.SUBCLASS, overridden))
         .toList();
+  }
+
+  /** Whether only a subclass can call a constructor. Those of the JDK may open resources. */
+  private boolean isInherited(Constructor<?> constructor) {
+    return Modifier.isProtected(constructor.getModifiers())
+        && Operations.isReadable(constructor)
+        && Stream.of(constructor.getParameterTypes())
+            .allMatch(
+                each ->
+                    visibility.allows(each) && !Visibility.isJdk(constructor.getDeclaringClass()));
   }
 
   private static boolean isOfObject(Method method) {

@@ -2,11 +2,17 @@ package org.farkas.jvm.sequence;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Modifier;
+import java.net.URI;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.farkas.base.DiagnosticException;
@@ -52,6 +58,30 @@ final class JdkSignatures {
           "jdk-missing",
           "Java subjects need a full JDK: " + e.getMessage(),
           "set JAVA_HOME to one");
+    }
+  }
+
+  /** The names of the public classes in the package of a JDK type that extend or implement it. */
+  static List<String> subtypesInPackage(Class<?> type) {
+    String prefix = type.getPackageName() + ".";
+    Path folder =
+        FileSystems.getFileSystem(URI.create("jrt:/"))
+            .getPath("/modules", type.getModule().getName(), prefix.replace('.', '/'));
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .map(it -> String.valueOf(it.getFileName()))
+          .filter(it -> it.matches("\\w+\\.class"))
+          .flatMap(
+              it ->
+                  Stream.ofNullable(
+                      Class.forName(type.getModule(), prefix + it.replace(".class", ""))))
+          .filter(
+              it -> it != type && type.isAssignableFrom(it) && Modifier.isPublic(it.getModifiers()))
+          .map(Class::getName)
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -3,6 +3,7 @@ package org.farkas.jvm.sequence;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,24 +22,37 @@ import java.util.TreeSet;
 import java.util.Vector;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.farkas.jvm.agent.ForbiddenCalls;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Which parts of the JDK tests use to build their inputs: values without effects outside the test.
+ * How tests build their inputs from the JDK. They may use any public member that {@link
+ * ForbiddenCalls} allows, unless it stands for a part of the machine or its result varies.
  */
 @NullMarked
 public final class JdkTypes {
-  private static final Pattern USABLE =
+  /**
+   * Classes that stand for the JVM, a device or a service. The guards do not see what the JDK does
+   * inside them.
+   */
+  private static final Pattern RESOURCES =
       Pattern.compile(
-          "java\\.(math|time(\\.\\w+)?|text|nio|nio\\.charset|util\\.(function|regex|stream|concurrent\\.atomic|concurrent\\.locks)|awt\\.geom)\\.[\\w$]+"
-              + "|java\\.util\\.(?!Timer|ServiceLoader|ResourceBundle|Formatter)[\\w$]+|.*(Exception|Error|Throwable)"
-              + "|java\\.lang\\.(Object|StringBu\\w+|CharSequence|Iterable|Runnable|Comparable|Appendable|AutoCloseable|StackTraceElement)"
-              + "|java\\.io\\.(File|(?!File|Piped|Console|Random)\\w+)|java\\.nio\\.file\\.Paths|java\\.net\\.(URI|URL)"
-              + "|java\\.sql\\.(Date|Time|Timestamp)|java\\.awt\\.(Color|Font|Point|Rectangle|Dimension|Insets|image\\.BufferedImage)"
-              + "|java\\.util\\.concurrent\\.(Callable|CompletableFuture|TimeUnit)|javax\\.xml\\.namespace\\.QName"
-              + "|java\\.util\\.logging\\.Logger|java\\.net\\.Inet(Socket)?Address");
+          "java\\.lang\\.(System|Runtime|Process|Thread|Class|Module|Package|Security|StackWalker|Enum|Record|Number|[a-z]+\\.).*"
+              + "|java\\.io\\.(File\\w|Piped|Console|Random).*|java\\.nio\\.(channels|file)\\.(?!Paths|attribute\\.FileTime).*"
+              + "|java\\.net\\.(\\w*(Socket|Connection|Loader|Selector|Handler|Interface|Cache)|Authenticator|http\\.(HttpClient|WebSocket).*)"
+              + "|java\\.util\\.(Timer|ServiceLoader|ResourceBundle|Formatter|(prefs|spi)\\..*|(zip|jar)\\.\\w+File|logging\\.(\\w*Handler|LogManager))"
+              + "|java\\.util\\.concurrent\\.(\\w*(Executor|ForkJoin|Publisher|ThreadLocal|Scope).*)"
+              + "|java\\.sql\\.DriverManager|java\\.security\\.(Security|Policy|Provider|AccessController|KeyStore|\\w*Generator|SecureRandom)"
+              + "|java\\.awt\\.(?!geom|image\\.BufferedImage$|(Color|Font|Point|Polygon|Rectangle|Dimension|Insets|BasicStroke)$).*"
+              + "|java\\.(applet|beans\\.(?!Property)|rmi).*|javax\\.(swing|sound|print|imageio|script|tools|smartcardio|net|rmi|sql|security\\.(sasl|auth\\.(login|kerberos))).*"
+              + "|javax\\.naming\\.(spi\\..*|.*Context)|javax\\.management\\.(MBeanServer\\w*|(loading|monitor|timer|remote\\.rmi)\\..*|remote\\.JMXConnector\\w*)"
+              + "|javax\\.xml\\.(parsers|validation|catalog|xpath|crypto|transform)\\.\\w+|org\\.ietf\\..*");
+
+  private static final Pattern PLAIN_PACKAGES =
+      Pattern.compile(
+          "java\\.(lang|io|math|time.*|text|nio(\\.charset|\\.file)?|util(\\.regex|\\.stream)?|awt.*)");
+
+  private static final Map<Class<?>, List<String>> IMPLEMENTATIONS = new ConcurrentHashMap<>();
 
   /** Members whose results depend on the time, the machine or chance, or that have effects. */
   private static final Pattern AVOIDED =
@@ -50,6 +64,8 @@ public final class JdkTypes {
               + "|java\\.util\\.concurrent\\.CompletableFuture\\.(join|get|\\w+Timeout)\\(.*"
               + "|java\\.io\\.(ByteArrayInputStream|CharArrayReader)\\.<init>\\(\\[.II.*"
               + "|java\\.net\\.Inet\\w+\\.(?!getLoopbackAddress|<init>\\(Ljava/net).*"
+              + "|java\\.util\\.concurrent\\.\\w+\\.(await\\w*|acquire\\w*|take\\w*|exchange|get)\\((\\)|J).*"
+              + "|javax\\.management\\.remote\\.JMXServiceURL\\.<init>\\(Ljava/lang/String;L.*"
               + "|java\\.net\\.URL\\.(?!<init>\\(Ljava/lang/String;\\)).*|java\\.nio\\.file\\.Paths\\.get\\(Ljava/net.*");
 
   /** For an abstract type, the classes that make one. */
@@ -102,23 +118,38 @@ public final class JdkTypes {
 
   /** The only strings that tests pass to these classes. */
   private static final Map<String, List<String>> TEXTS =
-      Map.of(
-          "java.io.File", List.of("missing-file.txt", "missing-folder/file"),
-          "java.nio.file.Paths", List.of("missing-file.txt", "missing-folder/file"),
-          "java.net.URL", List.of("file:missing-file.txt", "http://example.com/a?b=c"),
-          "java.net.URI",
+      Map.ofEntries(
+          Map.entry("java.io.File", List.of("missing-file.txt", "missing-folder/file")),
+          Map.entry("java.nio.file.Paths", List.of("missing-file.txt", "missing-folder/file")),
+          Map.entry("java.net.URL", List.of("file:missing-file.txt", "http://example.com/a?b=c")),
+          Map.entry(
+              "java.net.URI",
               List.of(
                   "https://user@example.com:8080/a/b?c=d#e",
                   "http://example.com",
                   "a/b",
-                  "mailto:a@example.com"),
-          "java.util.TimeZone",
-              List.of("UTC", "GMT+02:00", "Europe/Paris", "America/New_York", "PST"),
-          "java.time.ZoneId", List.of("UTC", "Europe/Paris", "America/New_York"),
-          "java.util.UUID", List.of("123e4567-e89b-12d3-a456-426614174000"),
-          "java.util.Currency", List.of("EUR", "USD", "JPY"),
-          "java.nio.charset.Charset", List.of("UTF-8", "ISO-8859-1", "UTF-16"),
-          "java.text.SimpleDateFormat", List.of("yyyy-MM-dd", "HH:mm:ss"));
+                  "mailto:a@example.com")),
+          Map.entry(
+              "java.util.TimeZone",
+              List.of("UTC", "GMT+02:00", "Europe/Paris", "America/New_York", "PST")),
+          Map.entry("java.time.ZoneId", List.of("UTC", "Europe/Paris", "America/New_York")),
+          Map.entry("java.util.UUID", List.of("123e4567-e89b-12d3-a456-426614174000")),
+          Map.entry("java.util.Currency", List.of("EUR", "USD", "JPY")),
+          Map.entry("java.nio.charset.Charset", List.of("UTF-8", "ISO-8859-1", "UTF-16")),
+          Map.entry("java.text.SimpleDateFormat", List.of("yyyy-MM-dd", "HH:mm:ss")),
+          Map.entry(
+              "javax.management.ObjectName",
+              List.of(
+                  "com.example:type=Cache,name=a",
+                  "com.example:type=Pool",
+                  "com.example:*",
+                  "type",
+                  "name")),
+          Map.entry(
+              "javax.management.remote.JMXServiceURL", List.of("service:jmx:rmi://localhost/a")),
+          Map.entry("javax.naming.ldap.LdapName", List.of("CN=a,O=example")),
+          Map.entry("javax.security.auth.x500.X500Principal", List.of("CN=a,O=example")),
+          Map.entry("java.security.MessageDigest", List.of("SHA-256", "MD5")));
 
   /** In order of preference; their iteration order does not depend on hash codes if possible. */
   private static final List<Class<?>> CONTAINERS =
@@ -183,21 +214,33 @@ public final class JdkTypes {
     return TEXTS.getOrDefault(owner.getName(), List.of());
   }
 
+  /** Whether it is one of the JDK's everyday types, such as a text, a date or a stream. */
+  public static boolean isPlainValue(Class<?> type) {
+    return Visibility.isJdk(type) && PLAIN_PACKAGES.matcher(type.getPackageName()).matches();
+  }
+
   /** Other classes that make the type, each perhaps with {@code #method}. */
   static List<String> makers(Class<?> type) {
-    return Optional.ofNullable(MAKERS.get(type.getName())).stream()
-        .flatMap(each -> Stream.of(each.split(" ")))
-        .toList();
+    String listed = MAKERS.get(type.getName());
+    if (listed != null) {
+      return List.of(listed.split(" "));
+    }
+    return Modifier.isAbstract(type.getModifiers()) && !type.isArray() && !isPlainValue(type)
+        ? IMPLEMENTATIONS.computeIfAbsent(type, JdkSignatures::subtypesInPackage)
+        : List.of();
   }
 
   static boolean isUsable(Member member) {
     Class<?> owner = member.getDeclaringClass();
+    boolean isValue =
+        Throwable.class.isAssignableFrom(owner)
+            || !(isAtomic(owner) || RESOURCES.matcher(owner.getName()).matches());
     if (!(member instanceof Executable code)) {
-      return owner.isEnum() || USABLE.matcher(owner.getName()).matches();
+      return owner.isEnum() || isValue;
     }
     String name = member instanceof Constructor ? "<init>" : member.getName();
     String descriptor = Operation.descriptor(code);
-    return USABLE.matcher(owner.getName()).matches()
+    return isValue
         && !AVOIDED.matcher(owner.getName() + "." + name + descriptor).matches()
         && ForbiddenCalls.reason(owner.getName().replace('.', '/'), name, descriptor).isEmpty();
   }

@@ -81,6 +81,13 @@ public record Step(
                     : IntStream.empty());
   }
 
+  /** Whether it is a call on an object that may change that object. */
+  public boolean modifiesReceiver() {
+    return operation.hasReceiver()
+        && arguments.getFirst() instanceof Value.Reference
+        && (type.raw() == void.class || arguments.size() > 1);
+  }
+
   public boolean isFake() {
     return operation.kind() == Kind.FAKE;
   }

@@ -5,6 +5,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ public final class Usage {
   private final Map<Class<?>, List<Method>> callbacks = new HashMap<>();
   private final Set<String> texts = new HashSet<>();
   private final Set<Class<?>> holders = new LinkedHashSet<>();
+  private final Map<String, Set<String>> statics = new LinkedHashMap<>();
   private final Set<String> checked = new HashSet<>();
   private final Set<String> used = new HashSet<>();
   private final Set<String> properties = new HashSet<>();
@@ -100,6 +102,8 @@ public final class Usage {
       }
       case FieldInsnNode field when field.getOpcode() == Opcodes.GETFIELD ->
           properties.add(field.name);
+      case FieldInsnNode field when field.getOpcode() == Opcodes.GETSTATIC ->
+          statics.computeIfAbsent(field.owner, _ -> new HashSet<>()).add(field.name);
       case LdcInsnNode constant when constant.cst instanceof String text -> texts.add(text);
       case TypeInsnNode creation
           when creation.getOpcode() == Opcodes.NEW && classes.isUnderTest(creation.desc) ->
@@ -236,6 +240,11 @@ public final class Usage {
   /** The {@link Holders} that are asked for their values. */
   public Set<Class<?>> holders() {
     return holders;
+  }
+
+  /** By the internal name of their class, the static fields that are read. */
+  Map<String, Set<String>> staticFields() {
+    return statics;
   }
 
   /** The exceptions that the methods themselves catch. */

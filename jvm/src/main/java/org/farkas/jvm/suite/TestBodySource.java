@@ -195,9 +195,13 @@ final class TestBodySource {
   /** The statement that forgets the calls which the set-up has made. */
   private String forgetting(Step recorded) {
     Step fake = test.sequence().objectOf(recorded);
-    return fake.operation().isMock()
-        ? "clearInvocations(" + calls.reference(fake) + ");"
-        : calls.reference(recorded) + ".clear();";
+    return switch (fake.operation().style()) {
+      case STATIC -> calls.reference(fake) + ".clearInvocations();";
+      case CONSTRUCTION ->
+          "clearInvocations(" + calls.reference(fake) + ".constructed().toArray());";
+      case MOCK -> "clearInvocations(" + calls.reference(fake) + ");";
+      case SUBCLASS, PROXY -> calls.reference(recorded) + ".clear();";
+    };
   }
 
   private void useField(Step step, String name) {

@@ -37,6 +37,13 @@ public final class ModuleTrial {
   private static final Set<String> GUARDED =
       Set.of(StopReasons.FILE, StopReasons.FILE_SYSTEM, StopReasons.NETWORK, StopReasons.PROCESS);
 
+  /** So many rounds always drop single tests. */
+  private static final int PATIENT_ROUNDS = 2;
+
+  private static final SideEffect UNCHECKED =
+      new SideEffect("its suite", "could not be checked for effects within --total-budget");
+
+  private final Budget budget;
   private final Launcher launcher;
   private final Messages.Setup setup;
   private final List<Messages.RunTest> tests;
@@ -55,8 +62,11 @@ public final class ModuleTrial {
    * Runs the tests in two opposite orders, and again without those that fail, until all pass.
    *
    * @param any the trial of the class with the latest release
+   * @param budget after it, a suite that keeps failing is left out whole, and no further suite is
+   *     cleared of effects
    */
-  public ModuleTrial(JunitTrial any, List<Member> members, Budget whole) {
+  public ModuleTrial(JunitTrial any, List<Member> members, Budget budget) {
+    this.budget = budget;
     this.launcher = any.launcher().cold().orElse(any.launcher());
     Map<String, String> sources = new TreeMap<>();
     members.forEach(it -> sources.putAll(it.sources()));
@@ -72,7 +82,12 @@ public final class ModuleTrial {
                     it,
                     new HashSet<>(
                         Set.of(new SideEffect("its suite", "could not run in the sandbox")))));
-    for (int known = -1; known < failures.size() && !tests.isEmpty() && !whole.cancelled(); ) {
+    for (int known = -1, round = 0;
+        known < failures.size() && !tests.isEmpty() && !budget.cancelled();
+        round++) {
+      if (round > PATIENT_ROUNDS && budget.over()) {
+        leaveOutSuitesOf(failures.keySet().stream().skip(known).toList());
+      }
       known = failures.size();
       List<Messages.RunTest> left = tests.stream().filter(it -> !failures.containsKey(it)).toList();
       try (ChildJvm one = start();
@@ -83,6 +98,14 @@ public final class ModuleTrial {
         probes.and(credit(left.reversed(), reversed.result()));
       }
     }
+  }
+
+  private void leaveOutSuitesOf(List<Messages.RunTest> failed) {
+    Set<String> owners = failed.stream().map(ModuleTrial::owner).collect(Collectors.toSet());
+    tests.stream()
+        .filter(it -> owners.contains(owner(it)))
+        .forEach(
+            it -> failures.putIfAbsent(it, "its suite still failed at the end of --total-budget"));
   }
 
   /** A suite that does not compile is left out, and so covers nothing. */
@@ -209,6 +232,10 @@ public final class ModuleTrial {
 
   private void runEachFresh(Queue<List<Messages.RunTest>> suites, ChildJvm jvm) {
     for (List<Messages.RunTest> suite = suites.poll(); suite != null; suite = suites.poll()) {
+      if (budget.over()) {
+        effects.putIfAbsent(owner(suite.getFirst()), Set.of(UNCHECKED));
+        continue;
+      }
       jvm.reload();
       suite.forEach(it -> noteEffects(it, jvm.run(it)));
       if (effects.containsKey(owner(suite.getFirst()))) {

@@ -109,6 +109,15 @@ class FilesAndDocumentsTest extends SuiteFixture {
   }
 
   @Test
+  void noTestReadsStandardInput() throws IOException {
+    unit(
+        "public class Unit { static int key(boolean asks) throws Exception { return asks ?"
+            + " System.in.read() : 0; } }");
+
+    assertThat(covered(generated(TestPlatform.of(classPath)))).isEqualTo(1);
+  }
+
+  @Test
   void aMethodThatOthersCoverStillHasATestOfItsMainPath() throws IOException {
     unit(
         """

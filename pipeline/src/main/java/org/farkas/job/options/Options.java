@@ -143,8 +143,8 @@ public final class Options {
               "First test a library through its public headers.",
               "By default, only new output folders get this.");
   public static final Option<String> FIXTURES =
-      text("fixtures", "FILE:FUNCTION", RUN, LIST, PROJECT, C, SAME_RESULTS)
-          .help("Build an object for library tests (repeatable).");
+      text("fixtures", "FILE:FUNCTION", RUN, LIST, PROJECT, SAME_RESULTS)
+          .help("Build an object for tests (repeatable).");
   public static final Option<Long> TOTAL_BUDGET =
       declare("total-budget", "TIME", Values::millis, RUN, PROJECT, SAME_RESULTS)
           .help(

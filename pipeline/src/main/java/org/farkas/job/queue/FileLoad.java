@@ -11,4 +11,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record FileLoad(int targets, int decided, long polishingMillis, long deliveryMillis) {
   static final FileLoad NONE = new FileLoad(0, 0, 0, 0);
+
+  int open() {
+    return targets - decided;
+  }
 }

@@ -32,7 +32,6 @@ public final class ProjectQueue {
   /** The part of the processor time that early trials may take. */
   private static final double TRIAL_SHARE = 0.04;
 
-  private static final double LEAST_SHARE = 0.6;
   private static final long LEAST_GRACE_MILLIS = 30_000;
 
   /** So long a run without a total budget does not give up a function that makes no progress. */
@@ -41,7 +40,6 @@ public final class ProjectQueue {
   final Budget whole;
   final boolean deterministic;
   final Processors processors;
-  final Overbooking overbooking = new Overbooking();
 
   /** Turns the estimate for compiling a file into its {@link QueuedFile#costMillis}. */
   final Pace fileCosts = new Pace();
@@ -146,7 +144,7 @@ public final class ProjectQueue {
     unopened.remove(file);
     open.remove(file);
     file.account.release(file);
-    overbooking.finish(file, whole.nowMillis());
+
     swept(file);
   }
 
@@ -257,15 +255,11 @@ public final class ProjectQueue {
             / (double) Math.max(file.weight + 1, all));
   }
 
-  /**
-   * What a file gets even if earlier ones have overrun: a run without searches is worth nothing.
-   */
-  long leastShare(QueuedFile file) {
-    double part = Math.min(0.5, shared.processors() * (double) file.weight / (double) totalWeight);
-    long total = totalMillis.orElse(0);
-    // Past the deadline it shrinks, so that overruns do not add up.
-    long basis = Math.clamp(total + 3 * leftMillis() / 2, total / 3, total);
-    return hasDeadline() ? (long) (LEAST_SHARE * part * (double) basis) : 0;
+  /** A file's part of all processor time of a total budget, by its weight. */
+  long shareMillis(QueuedFile file) {
+    double part =
+        Math.min(1, file.account.processors() * (double) file.weight / (double) totalWeight);
+    return (long) (part * (double) totalMillis.orElse(0));
   }
 
   private long leftMillis() {

@@ -2,6 +2,7 @@ package org.farkas.job.queue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -20,6 +21,7 @@ public final class QueuedFile {
   private static final double SWEEP_SHARE = 0.6;
 
   private static final long LEAST_DETAIL_MILLIS = 500;
+  private static final long LEAST_OVERRUN_MILLIS = 8_000;
 
   final ProjectQueue queue;
   final TimeAccount account;
@@ -124,6 +126,12 @@ public final class QueuedFile {
     return spareMillis() < -queue.toleranceMillis();
   }
 
+  /** Whether the total budget has been overrun noticeably already. */
+  public boolean isOverdue() {
+    return queue.hasDeadline()
+        && account.leftMillis() < -Math.max(LEAST_OVERRUN_MILLIS, queue.toleranceMillis());
+  }
+
   /** Whether it could not be compiled, swept and delivered beside the open files. */
   public boolean isTooLateToOpen() {
     return queue.hasDeadline()
@@ -143,7 +151,8 @@ public final class QueuedFile {
     mayWait = true;
   }
 
-  boolean mayWait() {
+  /** Whether it may be left to a later run. */
+  public boolean mayWait() {
     return mayWait;
   }
 
@@ -159,11 +168,6 @@ public final class QueuedFile {
     return queue.hasDeadline()
         ? Optional.of(whole().slice(Math.max(LEAST_DETAIL_MILLIS, spareMillis() / 50)))
         : Optional.empty();
-  }
-
-  /** So long, or longer while the run has much time to spare; unlimited without a deadline. */
-  public Budget forChecks(long millis) {
-    return queue.hasDeadline() ? whole().slice(Math.max(millis, spareMillis() / 20)) : whole();
   }
 
   private Optional<Budget> limit(Rank rank) {
@@ -200,19 +204,24 @@ public final class QueuedFile {
         : Integer.MAX_VALUE;
   }
 
-  /** Its part of a total budget, for a file that is searched once and on one processor. */
-  public long shareMillis() {
-    queue.allow(this, 0);
-    long fair = Math.min(queue.searchShare(this), spareMillis());
-    long share = Math.max(queue.leastShare(this), fair);
-    return queue.hasDeadline()
-        ? queue.overbooking.grant(this, share, spareMillis() / 2, whole().nowMillis())
-        : share;
+  /** Its part of a total budget by weight, whatever time is left; empty without a total budget. */
+  public OptionalLong shareMillis() {
+    return queue.isLimited() ? OptionalLong.of(queue.shareMillis(this)) : OptionalLong.empty();
   }
 
-  /** Whether earlier files have overrun so much that this one gets only its least share. */
-  public boolean isBehind() {
-    return queue.hasDeadline() && queue.searchShare(this) < queue.leastShare(this);
+  /** The part of their expected time that deliveries can have before a deadline, at most 1. */
+  public double deliveryRatio() {
+    return queue.hasDeadline() ? Math.min(1, account.deliveryRatio()) : 1;
+  }
+
+  /**
+   * Keeps real time for work on its suite after all files are closed. The estimate is corrected by
+   * the times of deliveries.
+   */
+  public void reserveAfterwards(long estimatedMillis) {
+    if (queue.hasDeadline()) {
+      account.reserveAfterwards(this, estimatedMillis);
+    }
   }
 
   /** The processor time that its sweeps may plan with. */
@@ -284,12 +293,34 @@ public final class QueuedFile {
 
   /** Writes and tries the suite, which uses up the time that is reserved for that. */
   public <T> T deliver(Supplier<T> work) {
+    return deliver(() -> {}, work);
+  }
+
+  /** The same with work that precedes it on its processor, and does not count as delivery. */
+  public <T> T deliver(Runnable before, Supplier<T> work) {
+    return deliver(Rank.DELIVERY, before, work);
+  }
+
+  /** The same before any further pass, so that the other files learn what a delivery costs. */
+  public <T> T deliverNow(Runnable before, Supplier<T> work) {
+    return deliver(Rank.SWEEP, before, work);
+  }
+
+  private <T> T deliver(Rank rank, Runnable before, Supplier<T> work) {
     return call(
-        Rank.DELIVERY,
+        rank,
         () -> {
+          before.run();
           account.startDelivery(this);
           return measured(load.deliveryMillis(), work);
         });
+  }
+
+  /** Its part, by its open targets, of the time that deliveries will not need before a deadline. */
+  public long savedMillis() {
+    return queue.hasDeadline()
+        ? Math.min(account.savedMillis(load), Math.max(0, spareMillis()))
+        : 0;
   }
 
   /** Delivers a few tests in advance if a deadline leaves time. That shows what deliveries cost. */

@@ -42,13 +42,31 @@ public final class SearchPasses {
   /** The weight of a target that only lacks a test of its own function. */
   private static final double COVERED_WEIGHT = 0.02;
 
-  /** A function that can be searched again and again, each time for what is left. */
+  /** The weight of a target that waits for other units, whose passes then go first. */
+  private static final double WAITING_WEIGHT = 0.2;
+
+  /** A function or class that can be searched again and again, each time for what is left. */
   public interface Unit {
     /** The targets that a further search could decide; none if it has nothing left to try. */
     List<Target> wanted();
 
     /** Whether a test of another function covers the target. */
     boolean isCoveredByOthers(Target target);
+
+    /** Whether the target needs something that the search of another unit may still find. */
+    default boolean waitsForOthers(Target target) {
+      return false;
+    }
+
+    /** Whether it deserves a further pass although the last one has decided nothing. */
+    default boolean isPatient() {
+      return false;
+    }
+
+    /** The time that its sweep gets even if the run is short of time. */
+    default long leastSweepMillis() {
+      return LEAST_SWEEP_MILLIS;
+    }
 
     /** Whether some wanted target has had no search yet. */
     boolean untried();
@@ -132,7 +150,9 @@ public final class SearchPasses {
             most = Math.min(most, file.spareMillis() / 2);
             long used =
                 timed(
-                    Math.clamp(Math.min(fair, most), LEAST_SWEEP_MILLIS, LONGEST_FIRST_MILLIS),
+                    Math.min(
+                        Math.max(Math.min(fair, most), unit.leastSweepMillis()),
+                        LONGEST_FIRST_MILLIS),
                     budget -> sweep(unit, budget));
             left.addAndGet(-used);
           }
@@ -197,7 +217,11 @@ public final class SearchPasses {
 
     private double weight(Target target) {
       int attempt = 1 + tries.getOrDefault(target, 0);
-      return (unit.isCoveredByOthers(target) ? COVERED_WEIGHT : 1.0) / attempt / attempt;
+      double worth =
+          unit.isCoveredByOthers(target)
+              ? COVERED_WEIGHT
+              : unit.waitsForOthers(target) ? WAITING_WEIGHT : 1;
+      return worth / attempt / attempt;
     }
 
     private boolean isDue(List<Target> wanted) {
@@ -207,7 +231,10 @@ public final class SearchPasses {
       return lastMillis == 0
           || (!onlyFirst
               && unit.fixedMillis().isEmpty()
-              && (gained > 0 || lastMillis < PATIENCE_MILLIS || file.queue.isPatient(lastMillis)));
+              && (gained > 0
+                  || lastMillis < PATIENCE_MILLIS
+                  || unit.isPatient()
+                  || file.queue.isPatient(lastMillis)));
     }
 
     private long wishedMillis(List<Target> wanted) {

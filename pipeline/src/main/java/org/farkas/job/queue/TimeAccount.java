@@ -22,6 +22,11 @@ final class TimeAccount {
   private final int processors;
   private final IdentityHashMap<Object, FileLoad> loads = new IdentityHashMap<>();
   private final IdentityHashMap<Object, Long> deliveryStarts = new IdentityHashMap<>();
+
+  /** By file, the estimate for work on its suite after all files are closed. */
+  private final IdentityHashMap<Object, Long> afterwards = new IdentityHashMap<>();
+
+  private long afterwardsMillis;
   private long startMillis;
   private long endMillis;
 
@@ -49,6 +54,11 @@ final class TimeAccount {
     loads.put(file, load);
   }
 
+  synchronized void reserveAfterwards(Object file, long millis) {
+    afterwardsMillis += millis - afterwards.getOrDefault(file, 0L);
+    afterwards.put(file, millis);
+  }
+
   synchronized void release(Object file) {
     loads.remove(file);
     deliveryStarts.remove(file);
@@ -63,12 +73,25 @@ final class TimeAccount {
   }
 
   synchronized long leftMillis() {
-    return endMillis - clock.nowMillis();
+    return endMillis - clock.nowMillis() - pace.expectedMillis(afterwardsMillis);
   }
 
   /** The time until deliveries need all processors. */
   synchronized long untilDeliveryMillis() {
     return leftMillis() - deliveries().sum() / processors;
+  }
+
+  /** The time that is left for each millisecond that deliveries are expected to take. */
+  synchronized double deliveryRatio() {
+    return (double) Math.max(0, leftMillis())
+        * processors
+        / (double) Math.max(1, deliveries().sum());
+  }
+
+  /** A file's part, by its open targets, of the processor time that deliveries will not need. */
+  synchronized long savedMillis(FileLoad own) {
+    long open = loads.values().stream().mapToLong(FileLoad::open).sum();
+    return Math.max(0, untilDeliveryMillis()) * processors * own.open() / Math.max(1, open);
   }
 
   private LongStream deliveries() {

@@ -54,6 +54,35 @@ class QueuedFileTest {
     assertThat(file.forDetail().orElseThrow().remainingMillis()).isEqualTo(500);
   }
 
+  @Test
+  void theReserveForLaterWorkFollowsTheMeasuredDeliveries() {
+    QueuedFile file = queue.add(1, 0);
+    long before = file.spareMillis();
+    file.reserveAfterwards(10_000);
+    assertThat(before - file.spareMillis()).isEqualTo(10_000);
+
+    file.report(new FileLoad(1, 1, 0, 3_000));
+    file.deliver(
+        () -> {
+          whole.spend(9_000 * 1_000_000L);
+          return true;
+        });
+    queue.close(file);
+
+    assertThat(before - 9_000 - queue.add(1, 0).spareMillis()).isEqualTo(20_000);
+  }
+
+  @Test
+  void savedTimeIsDividedByOpenTargets() {
+    QueuedFile hard = queue.add(1, 0);
+    QueuedFile easy = queue.add(1, 0);
+    hard.report(new FileLoad(10, 1, 0, 430_000));
+    easy.report(new FileLoad(10, 9, 0, 430_000));
+
+    assertThat(hard.savedMillis()).isEqualTo(90_000);
+    assertThat(easy.savedMillis()).isEqualTo(10_000);
+  }
+
   private boolean work(QueuedFile file, Rank rank, long millis) {
     return file.call(
         rank,

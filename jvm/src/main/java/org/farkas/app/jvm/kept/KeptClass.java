@@ -40,7 +40,7 @@ public final class KeptClass {
   private static final int MAX_ROUNDS = 8;
 
   final Catalog catalog;
-  final JunitTrial trial;
+  JunitTrial trial;
   final SequenceJson json;
   final ClassFiles files;
   final List<TestClass> classes;
@@ -146,8 +146,8 @@ public final class KeptClass {
     return latest;
   }
 
-  public Budget trialBudget() {
-    return trial.budget();
+  public void limitTrials(Budget budget) {
+    trial = trial.within(budget);
   }
 
   private Suite repaired() {

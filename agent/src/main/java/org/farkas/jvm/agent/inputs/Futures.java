@@ -1,0 +1,90 @@
+package org.farkas.jvm.agent.inputs;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the work that the project's code hands to other threads. A candidate waits for the future
+ * that its last call returns, as the written test does.
+ */
+@NullMarked
+public final class Futures {
+  /** Shorter than a wait for which the watchdog would end the written test. */
+  private static final long MAX_WAIT_NANOS = 30_000_000;
+
+  /** A search no longer waits for a method whose futures have stayed open so often in a row. */
+  private static final int MAX_MISSES = 8;
+
+  private static final Map<String, Integer> MISSES = new HashMap<>();
+
+  /** The detail of a run that has handed work to another thread, and has not waited for it. */
+  public static final String PENDING = "leaves work to another thread";
+
+  private static final Pattern HANDS_OVER =
+      Pattern.compile(
+          "java/util/concurrent/(\\w+\\.\\w+Async|\\w*(Executor|ForkJoinPool)\\w*\\.(execute|submit|schedule\\w*))"
+              + "|java/lang/Thread\\.start\\w*|java/util/Timer\\.schedule\\w*");
+  private static final Pattern WAITS =
+      Pattern.compile(
+          "java/util/concurrent/(\\w*(Future|Task)\\w*\\.(get|join)|\\w+\\.await\\w*)|java/lang/Thread\\.join");
+
+  private static volatile boolean pending;
+
+  private Futures() {}
+
+  /** Whether work is pending after a call of the JDK; empty if the call does not change that. */
+  public static Optional<Boolean> pendingAfter(String owner, String name) {
+    if (!owner.startsWith("java/util/concurrent/")
+        && !owner.matches("java/(lang/Thread|util/Timer)")) {
+      return Optional.empty();
+    }
+    String call = owner + "." + name;
+    boolean handsOver = HANDS_OVER.matcher(call).matches();
+    return Optional.of(handsOver).filter(_ -> handsOver || WAITS.matcher(call).matches());
+  }
+
+  /** Called before such a call. */
+  public static void setPending(boolean now) {
+    pending = now;
+  }
+
+  /** Whether work is pending. The next run starts without any. */
+  public static boolean takePending() {
+    boolean before = pending;
+    pending = false;
+    return before;
+  }
+
+  /**
+   * Waits a moment if a result is a future of the JDK. Asking another one would run the subject's
+   * code.
+   *
+   * @param method that has returned it
+   * @param always whether to wait even if the futures of that method seem never to complete
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // the watchdog would take sleeping for the subject's
+  public static void await(@Nullable Object result, String method, boolean always) {
+    if (result instanceof Future<?> future
+        && result.getClass().getModule().isNamed()
+        && (always || MISSES.getOrDefault(method, 0) < MAX_MISSES)) {
+      long start = System.nanoTime();
+      while (!isDone(future) && System.nanoTime() - start < MAX_WAIT_NANOS) {
+        Thread.yield();
+      }
+      MISSES.put(method, isDone(future) ? 0 : MISSES.getOrDefault(method, 0) + 1);
+    }
+  }
+
+  private static boolean isDone(Future<?> future) {
+    try {
+      return future.isDone();
+    } catch (UnsupportedOperationException _) {
+      return true; // a minimal stage cannot be waited for
+    }
+  }
+}
