@@ -56,7 +56,9 @@ public final class FileGuard {
                     TestFiles.holds(it)
                         || (reads
                             && (MISSING.matcher(it.toString()).matches()
-                                || SubjectLoader.isResource(it.toString()))))) {
+                                || SubjectLoader.isResource(it.toString())
+                                || (method.equals("<init>")
+                                    && SubjectLoader.isClassPathEntry(it.toString())))))) {
       if (reads || !ToleratedEffects.isTestLog(files, method)) {
         Guards.forbidden(reason);
       }

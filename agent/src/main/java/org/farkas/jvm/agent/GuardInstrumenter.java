@@ -28,7 +28,7 @@ final class GuardInstrumenter extends MethodVisitor {
   private static final String GUARDS = "org/farkas/jvm/agent/Guards";
   private static final String FILE_GUARD = "org/farkas/jvm/agent/FileGuard";
   private static final String STATIC_STATE = "org/farkas/jvm/agent/StaticState";
-  private static final String THREAD_POOLS = "org/farkas/jvm/agent/ThreadPools";
+  private static final String RUN_THREADS = "org/farkas/jvm/agent/RunThreads";
   private static final String FUTURES = "org/farkas/jvm/agent/inputs/Futures";
   private static final String FAULTS = "org/farkas/jvm/agent/Faults";
   private static final String AMBIENT_READS = "org/farkas/jvm/agent/ambient/AmbientReads";
@@ -183,7 +183,7 @@ final class GuardInstrumenter extends MethodVisitor {
   @Override
   public void visitTypeInsn(int opcode, String type) {
     checkLength(opcode == Opcodes.ANEWARRAY);
-    newPools += own && opcode == Opcodes.NEW && ThreadPools.isPool(type) ? 1 : 0;
+    newPools += own && opcode == Opcodes.NEW && RunThreads.isPool(type) ? 1 : 0;
     super.visitTypeInsn(opcode, type);
   }
 
@@ -252,6 +252,14 @@ final class GuardInstrumenter extends MethodVisitor {
       super.visitLdcInsn(owner.replace('/', '.'));
       guard("configures", "(Ljava/lang/String;)V");
     }
+    if (own
+        && opcode == Opcodes.INVOKEVIRTUAL
+        && name.equals("start")
+        && descriptor.equals("()V")) {
+      super.visitInsn(Opcodes.DUP);
+      super.visitMethodInsn(
+          Opcodes.INVOKESTATIC, RUN_THREADS, "starts", "(Ljava/lang/Object;)V", false);
+    }
     if (owner.equals("java/net/URL")
         && descriptor.startsWith("()")
         && name.matches("open.*|getContent")) {
@@ -269,13 +277,21 @@ final class GuardInstrumenter extends MethodVisitor {
           descriptor.replace("()", "(Ljava/util/List;)"),
           false);
     }
-    boolean pool = newPools > 0 && name.equals("<init>") && ThreadPools.isPool(owner);
-    if (pool || (own && ThreadPools.isFactory(owner, name, descriptor))) {
+    if (owner.startsWith("javax/management/MBeanServer") && name.matches("query(Names|MBeans)")) {
+      super.visitMethodInsn(
+          Opcodes.INVOKESTATIC,
+          AMBIENT_READS,
+          "queriedBeans",
+          "(Ljava/util/Set;)Ljava/util/Set;",
+          false);
+    }
+    boolean pool = newPools > 0 && name.equals("<init>") && RunThreads.isPool(owner);
+    if (pool || (own && RunThreads.isFactory(owner, name, descriptor))) {
       newPools -= pool ? 1 : 0;
       super.visitInsn(Opcodes.DUP);
       super.visitMethodInsn(
           Opcodes.INVOKESTATIC,
-          THREAD_POOLS,
+          RUN_THREADS,
           "created",
           "(Ljava/util/concurrent/ExecutorService;)V",
           false);

@@ -106,6 +106,10 @@ public final class Guards {
     return new Stop();
   }
 
+  static void stopEndless() {
+    throw stop(StopReasons.ENDLESS);
+  }
+
   static boolean inStaticInitialiser() {
     return STACK.walk(frames -> frames.anyMatch(each -> each.getMethodName().equals("<clinit>")));
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Runner {
   private final Messages.Setup setup;
   private final BitSet present = new BitSet();
-  private final Fake.Log fakes = new Fake.Log(Guards::thrown);
+  private final Fake.Log fakes = new Fake.Log(Guards::thrown, Guards::stopEndless);
   private final List<Method> resets = new ArrayList<>();
   private final List<String> patterns = new ArrayList<>();
   private final List<Snapshot> snapshots = new ArrayList<>();
@@ -195,7 +195,7 @@ final class Runner {
     List<Messages.Comparison> comparisons = Distances.takeComparisons();
     List<Object> seen = new ArrayList<>(Distances.takeSeen());
     patterns.forEach(each -> seen.add(new Snapshot(Snapshot.Form.TEXT, each)));
-    ThreadPools.shutDown();
+    RunThreads.shutDown();
     TestFiles.delete();
     ClassFakes.close();
     Distances.takeComparisons();

@@ -103,6 +103,12 @@ final class SubjectLoader extends URLClassLoader {
         && new File(file).isFile();
   }
 
+  /** Code opens its own jar or folder to read the manifest. */
+  static boolean isClassPathEntry(String file) {
+    return Stream.of(Objects.requireNonNull(jars).getURLs())
+        .anyMatch(it -> it.getPath().equals(file));
+  }
+
   /** Whether a resource is one of the project's tests, in the folders of Maven or Gradle. */
   static boolean isTestResource(String name) {
     URL file = Objects.requireNonNull(jars).findResource(name);

@@ -29,6 +29,7 @@ import org.farkas.job.queue.ProjectQueue;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.job.queue.Rank;
 import org.farkas.jvm.classes.ClassModel;
+import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.report.ModuleReport;
@@ -44,8 +45,8 @@ final class ClassRun {
 
   private static final long MIN_SEARCH_MILLIS = 300;
 
-  /** The estimate for a class without branches. */
-  private static final long PLAIN_CLASS_MILLIS = 600;
+  /** The estimate for a {@linkplain JavaCode.Entry#isMinor minor} class. */
+  private static final long MINOR_MILLIS = 600, MINOR_MILLIS_PER_BRANCH = 50;
 
   /** A few long methods need as much time as many short ones. */
   private static final int TARGETS_PER_METHOD = 2;
@@ -147,29 +148,18 @@ final class ClassRun {
    */
   Project.Done run(
       Supplier<OpenClass> subject, String fingerprint, boolean sameCode, QueuedFile time) {
-    if (time.mayWait() && entry.weight() == 1 && project.totalMillis().isPresent()) {
-      // It gains no branch, so it gets a small part of the time, and then what the searches leave.
+    boolean postponed = time.mayWait() && entry.isMinor() && !isRichInTime(time);
+    if (postponed) {
       time.swept();
-      Supplier<Project.Done> work =
-          () -> {
-            try (Attempt attempt = new Attempt(subject.get(), fingerprint, sameCode, time)) {
-              return attempt.deliver();
-            }
-          };
-      return time.tryEarly(PLAIN_CLASS_MILLIS, work)
-          .orElseGet(
-              () ->
-                  time.call(
-                      Rank.POLISHING,
-                      () -> {
-                        if (time.isLate()) {
-                          throw new Deadline.Passed();
-                        }
-                        return work.get();
-                      }));
     }
-    try (Attempt attempt =
-        time.call(Rank.SWEEP, () -> new Attempt(subject.get(), fingerprint, sameCode, time))) {
+    Supplier<Attempt> opening =
+        () -> {
+          if (postponed && time.spareMillis() < minorMillis()) {
+            throw new Deadline.Passed();
+          }
+          return new Attempt(subject.get(), fingerprint, sameCode, time);
+        };
+    try (Attempt attempt = time.call(postponed ? Rank.POLISHING : Rank.SWEEP, opening)) {
       return attempt
           .search
           .map(it -> it.runAndDeliver(attempt::deliver))
@@ -179,6 +169,18 @@ final class ClassRun {
                 return time.call(Rank.SWEEP, attempt::deliver);
               });
     }
+  }
+
+  /** Otherwise a minor class waits for the time that all others leave. */
+  private boolean isRichInTime(QueuedFile time) {
+    return project.totalMillis().isEmpty()
+        || project.deterministic()
+        || time.spareMillis() > minorMillis() + project.totalMillis().orElse(0) / 10;
+  }
+
+  private long minorMillis() {
+    return MINOR_MILLIS
+        + MINOR_MILLIS_PER_BRANCH * ClassUnit.branches(entry.classPath(), entry.name());
   }
 
   /** A class between the run of its committed tests and its delivery. */

@@ -86,9 +86,22 @@ final class JavaCode implements AutoCloseable {
 
     /** Its claim to a total budget; 1 if it has no branches. */
     long weight() {
-      // The parsers that a build generates would take most of the time.
-      double power = source.toString().matches("(.*/)?(target|build)/generated.*") ? 0.5 : 0.85;
-      return 1 + Math.round(8 * Math.pow((double) ClassUnit.branches(classPath, name), power));
+      return 1
+          + Math.round(
+              8
+                  * Math.pow(
+                      (double) ClassUnit.branches(classPath, name), isGenerated() ? 0.5 : 0.85));
+    }
+
+    /**
+     * Whether it has no branches, or is generated. A generated parser would take most of the time.
+     */
+    boolean isMinor() {
+      return isGenerated() || weight() == 1;
+    }
+
+    private boolean isGenerated() {
+      return source.toString().matches("(.*/)?(target|build)/generated.*");
     }
   }
 

@@ -60,6 +60,16 @@ public interface Choices {
     return Optional.empty();
   }
 
+  /** At times, some keys that the code looks up in maps. */
+  default List<String> mapKeys() {
+    return List.of();
+  }
+
+  /** A document with the names that the code asks for. */
+  default Optional<String> xml() {
+    return Optional.empty();
+  }
+
   /** Whether the code that it aims at makes files of names. */
   default boolean opensFiles() {
     return false;

@@ -18,7 +18,9 @@ public final class Documents {
       Pattern.compile(
           " [\\w.-]+='[^']*'|<[\\w.-]+/>|<([\\w.-]+)>[^<]*</\\1>|,\"[^\"]*\":([^,{}]+|\\{})|(?<=\\{)\"[^\"]*\":([^,{}]+|\\{}),?");
 
+  private static final Pattern NAME = Pattern.compile("[A-Za-z_][\\w.-]*");
   private static final int MAX_DEPTH = 2;
+  private static final int MAX_ATTRIBUTES = 10;
 
   private enum Format {
     XML(
@@ -36,9 +38,16 @@ public final class Documents {
 
   private final Choices choices;
   private final List<Format> formats;
+  private final List<String> ofConstructors;
 
   Documents(ClassUnit unit, Choices choices) {
     this.choices = choices;
+    this.ofConstructors =
+        unit.methods().stream()
+            .filter(it -> it.name().equals("<init>"))
+            .flatMap(it -> it.constants().stream())
+            .map(String::valueOf)
+            .toList();
     this.formats =
         Stream.of(Format.values())
             .filter(
@@ -55,20 +64,28 @@ public final class Documents {
     if (formats.isEmpty() || !choices.chance(0.4)) {
       return Optional.empty();
     }
-    List<String> names =
-        Stream.concat(
-                Stream.of("item"),
-                constants.stream().flatMap(it -> Stream.of(it.split("[/@]", -1))))
-            .filter(it -> it.matches("[A-Za-z_][\\w.-]*"))
-            .distinct()
-            .toList();
+    List<String> names = names(constants);
     return Optional.of(
         switch (choices.any(formats)) {
-          case XML -> xml(choices.any(names), names, 0);
+          case XML -> xml(choices.any(names), names, 0, 3);
           case JSON -> json(names, 0);
           case PROPERTIES ->
               some(names, 8).map(it -> it + "=" + text(names) + "\n").collect(Collectors.joining());
         });
+  }
+
+  /** An element whose attributes also have the names that constructors ask for. */
+  String xml(List<String> constants) {
+    List<String> names = names(Stream.concat(ofConstructors.stream(), constants.stream()).toList());
+    return xml(choices.any(names), names, 0, MAX_ATTRIBUTES);
+  }
+
+  private static List<String> names(List<String> constants) {
+    return Stream.concat(
+            Stream.of("item"), constants.stream().flatMap(it -> Stream.of(it.split("[/@]", -1))))
+        .filter(NAME.asMatchPredicate())
+        .distinct()
+        .toList();
   }
 
   /** Removes whole parts of a document while {@code works} accepts it. False for another text. */
@@ -100,14 +117,15 @@ public final class Documents {
     return String.valueOf(choices.literal(choices.chance(0.3) ? boolean.class : int.class));
   }
 
-  private String xml(String name, List<String> names, int depth) {
+  private String xml(String name, List<String> names, int depth, int most) {
     String attributes =
-        some(names, 3 - depth)
+        some(names, most)
             .map(it -> " %s='%s'".formatted(it, text(names)))
             .collect(Collectors.joining());
     String children =
         some(names, depth < MAX_DEPTH ? 3 - depth : 0)
-            .map(it -> xml(it, names, depth + 1).repeat(choices.chance(0.3) ? 2 : 1))
+            .map(
+                it -> xml(it, names, depth + 1, (most + 1) / 2).repeat(choices.chance(0.3) ? 2 : 1))
             .collect(Collectors.joining());
     return children.isEmpty() && choices.chance(0.5)
         ? "<" + name + attributes + "/>"

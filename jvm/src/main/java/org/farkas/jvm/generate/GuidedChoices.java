@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.agent.StopReasons;
@@ -29,6 +30,8 @@ import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Usage;
 import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /** The choices of the default search. They learn from runs which operations and objects work. */
 @NullMarked
@@ -36,6 +39,9 @@ public final class GuidedChoices implements Choices {
   private static final Pattern FILE_OF_NAME =
       Pattern.compile(
           "java\\.(io\\.\\w*File\\w*\\.<init>|nio\\.file\\.Paths?\\.(get|of))\\(Ljava/lang/String;");
+  private static final Pattern LOOK_UP =
+      Pattern.compile("java/util/.*(Map|Properties)\\.(get|getProperty|containsKey|remove)");
+  private static final double USUAL_MAP_KEYS = 6;
   private static final long ID = 7;
   private static final int MAX_KEYS = 40;
   private static final int MIN_FAILURES = 5;
@@ -72,12 +78,17 @@ public final class GuidedChoices implements Choices {
   private List<byte[]> samples = List.of();
   private final Documents documents;
 
-  private record Focus(Seeds constants, List<Class<?>> types, Usage usage, boolean opensFiles) {}
+  private record Focus(
+      Seeds constants,
+      List<Class<?>> types,
+      Usage usage,
+      List<String> mapKeys,
+      boolean opensFiles) {}
 
   public GuidedChoices(Catalog catalog, RandomGenerator random) {
     this.catalog = catalog;
     this.random = random;
-    this.focus = new Focus(new Seeds(), List.of(), catalog.usage(), false);
+    this.focus = new Focus(new Seeds(), List.of(), catalog.usage(), List.of(), false);
     this.objects = new KnownObjects(catalog, this);
     this.documents = new Documents(catalog.unit(), this);
     this.literals = new Literals(this, random, catalog.unit().constants());
@@ -104,12 +115,20 @@ public final class GuidedChoices implements Choices {
     catalog.entryPoints().nearestBodies(method).forEach(related::add);
     for (MethodFacts each : related) {
       each.constants().forEach(constants::add);
+      // A method of an enum may look a constant up by its name.
+      each.calls().stream()
+          .filter(it -> it.descriptor().startsWith("(Ljava/lang/String;"))
+          .flatMap(it -> catalog.visible(it.owner()).stream())
+          .filter(Class::isEnum)
+          .flatMap(it -> catalog.meansOf(it).stream().limit(MAX_KEYS))
+          .forEach(it -> constants.add(it.name()));
       each.types().forEach(name -> catalog.visible(name).ifPresent(types::add));
     }
     return new Focus(
         constants,
         types,
         catalog.usageAround(method),
+        related.stream().flatMap(GuidedChoices::mapKeysOf).distinct().toList(),
         related.stream()
             .flatMap(it -> it.calls().stream())
             .anyMatch(
@@ -126,6 +145,33 @@ public final class GuidedChoices implements Choices {
   @Override
   public Optional<byte[]> sample() {
     return !samples.isEmpty() && chance(0.3) ? Optional.of(any(samples)) : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> xml() {
+    return Optional.of(documents.xml(focus.constants().strings));
+  }
+
+  @Override
+  public List<String> mapKeys() {
+    return focus.mapKeys().isEmpty() || chance(0.5)
+        ? List.of()
+        : focus.mapKeys().stream()
+            .filter(_ -> chance(Math.min(0.8, USUAL_MAP_KEYS / focus.mapKeys().size())))
+            .toList();
+  }
+
+  /** The literals that a method looks up in maps. */
+  private static Stream<String> mapKeysOf(MethodFacts method) {
+    return Stream.of(method.code().node().instructions.toArray())
+        .flatMap(
+            it ->
+                it instanceof LdcInsnNode literal
+                        && literal.cst instanceof String key
+                        && it.getNext() instanceof MethodInsnNode call
+                        && LOOK_UP.matcher(call.owner + "." + call.name).matches()
+                    ? Stream.of(key)
+                    : Stream.empty());
   }
 
   void setComplete(boolean now) {

@@ -26,6 +26,9 @@ import org.farkas.jvm.sequence.Value;
 import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 
 /** Makes the files, bytes, dates and amounts of the default search as a programmer would. */
 @NullMarked
@@ -46,6 +49,13 @@ record InputBuilder(Catalog catalog, Choices choices, SequenceBuilder builder) {
     }
     if (type == byte[].class) {
       return bytes();
+    }
+    if ((type == Document.class || type == Element.class || type == Node.class)
+        && choices.chance(0.9)) {
+      return choices
+          .xml()
+          .map(it -> input("document", it))
+          .map(it -> type == Document.class ? it : input("element", it.result()));
     }
     return Visibility.isJdk(type)
             && (choices.isComplete() || choices.chance(type == Pattern.class ? 0.9 : 0.5))

@@ -294,7 +294,23 @@ public final class SequenceBuilder {
     List<JavaType> types = new ArrayList<>();
     List<Value> values = new ArrayList<>();
     boolean plain = parts.stream().allMatch(each -> JdkTypes.isAtomic(each.raw()));
-    for (int i = Math.min(choices.length(), plain ? MAX_STEPS : Math.max(1, 4 - depth));
+    List<String> keys =
+        parts.size() == 2
+                && parts.getFirst().raw().isAssignableFrom(String.class)
+                && depth < MAX_DEPTH - 1
+            ? choices.mapKeys()
+            : List.of();
+    for (String key : keys) {
+      types.addAll(parts);
+      values.add(new Value.Literal(key));
+      values.add(
+          parts.getLast().raw() == Object.class && choices.chance(0.7)
+              ? new Value.Literal(choices.literal(String.class))
+              : argument(operation, -1, parts.getLast(), depth + 1));
+    }
+    for (int i =
+            Math.min(
+                keys.isEmpty() ? choices.length() : 0, plain ? MAX_STEPS : Math.max(1, 4 - depth));
         i > 0;
         i--) {
       for (JavaType part : parts) {

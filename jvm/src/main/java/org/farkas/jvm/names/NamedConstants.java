@@ -47,6 +47,7 @@ public final class NamedConstants {
 
   private final Catalog catalog;
   private final List<Constant> constants = new ArrayList<>();
+  private final Map<List<Object>, Optional<Constant>> results = new HashMap<>();
 
   /** A constant, plus an offset of at most one. */
   public record Constant(Class<?> owner, String name, Object value, int offset) {}
@@ -131,9 +132,12 @@ public final class NamedConstants {
 
   /** The constant for what a method returns, or a field holds. */
   public Optional<Constant> forResult(Operation operation, Object value) {
-    if (constants.isEmpty()) {
-      return Optional.empty();
-    }
+    return constants.stream().noneMatch(each -> each.value.equals(value))
+        ? Optional.empty()
+        : results.computeIfAbsent(List.of(operation, value), _ -> findResult(operation, value));
+  }
+
+  private Optional<Constant> findResult(Operation operation, Object value) {
     List<MethodFacts> reached = catalog.entryPoints().reachedBy(operation);
     Set<String> fields =
         operation.kind() == Messages.Kind.GET_FIELD
@@ -147,6 +151,9 @@ public final class NamedConstants {
     for (MethodFacts method : catalog.unit().methods()) {
       boolean returns =
           reached.contains(method) && resultOf(method).equals(resultOf(reached.getFirst()));
+      if (!returns && fields.isEmpty()) {
+        continue;
+      }
       for (AbstractInsnNode each : method.code().node().instructions) {
         MethodCode.constant(each)
             .filter(_ -> isResult(consumer(each), returns, fields))

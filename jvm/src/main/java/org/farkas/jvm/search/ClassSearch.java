@@ -28,6 +28,7 @@ import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.sequence.Sequence;
+import org.farkas.model.OpenReason;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 
@@ -294,13 +295,20 @@ public final class ClassSearch {
     return progress.openTargets();
   }
 
-  /** Whether a goal takes an object that no search has built yet. */
-  public boolean waitsForType(int goal) {
-    return shared.filter(it -> it.blocks(goal)).isPresent();
+  /** Whether a goal takes an object that no search has built yet, or more than time is missing. */
+  public boolean isBlocked(int goal) {
+    return shared.filter(it -> it.blocks(goal)).isPresent()
+        || (goals.ofUnit(goal).isPresent()
+            && !(fitness.obstacles().explain(goal) instanceof OpenReason.OutOfBudget));
   }
 
-  /** The number of different tests that it keeps. */
-  public int tests() {
+  /** Whether an open target takes an object that only other searches have built. */
+  public boolean lacksPooledType() {
+    return shared.filter(it -> it.offersMissingType(openTargets())).isPresent();
+  }
+
+  /** The different tests that it keeps. */
+  public List<Sequence> tests() {
     return progress.tests();
   }
 

@@ -1,9 +1,14 @@
 package org.farkas.jvm.search;
 
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
 import org.farkas.base.DebugLog;
 import org.farkas.evolve.Archive;
 import org.farkas.jvm.relaxed.DeadBranches;
+import org.farkas.jvm.sequence.Sequence;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,9 +59,12 @@ final class SearchProgress {
     return open;
   }
 
-  int tests() {
-    return (int)
-        archive.tests().values().stream().mapToInt(System::identityHashCode).distinct().count();
+  List<Sequence> tests() {
+    Set<Sequence> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    return archive.tests().values().stream()
+        .map(it -> it.test().sequence())
+        .filter(seen::add)
+        .toList();
   }
 
   /** Notes any progress, and says whether the search should end. */
@@ -71,7 +79,7 @@ final class SearchProgress {
           covered,
           dead.proved().size(),
           goals.targets().cardinality() - covered - dead.proved().size(),
-          tests());
+          tests().size());
     }
     int targets = openTargets().cardinality();
     long patience =

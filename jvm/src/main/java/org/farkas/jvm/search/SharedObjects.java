@@ -31,6 +31,15 @@ final class SharedObjects {
             .anyMatch(it -> !it.isInterface() && objects.fromPool(it).isEmpty());
   }
 
+  /** Whether the pool has a type that some goals lack. */
+  boolean offersMissingType(BitSet goals) {
+    objects.refresh();
+    return goals.stream()
+        .boxed()
+        .flatMap(obstacles::missingTypes)
+        .anyMatch(it -> !objects.fromPool(it).isEmpty());
+  }
+
   /** Searches for the types that some goals lack. */
   void findMissingTypes(BitSet goals, Budget budget) {
     goals.stream()

@@ -2,16 +2,19 @@ package org.farkas.jvm.source;
 
 import java.io.DataInputStream;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.farkas.jvm.agent.inputs.Inputs;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
+import org.w3c.dom.Document;
 
 /** Writes the steps that are methods of {@link Inputs}, and what a test class needs for them. */
 @NullMarked
@@ -31,6 +34,7 @@ public record InputSource(SourceContext context) {
           "%s.write(%s.resolve(%s), %s)"
               .formatted(name(Files.class), folder(), first, arguments.getLast());
       case "toFile" -> first + ".toFile()";
+      case "element" -> first + ".getDocumentElement()";
       case "nameOf" -> first + ".toString()";
       case "decoded" -> "%s.getDecoder().decode(%s)".formatted(name(Base64.class), first);
       case "encoded" -> "%s.getBytes(%s.UTF_8)".formatted(first, name(StandardCharsets.class));
@@ -76,6 +80,20 @@ public record InputSource(SourceContext context) {
               }\
               """
                   .formatted(name(InputStream.class), name(DataInputStream.class)));
+      case "document" ->
+          Optional.of(
+              """
+              private static %s document(String xml) throws Exception {
+                return %s.newInstance()
+                    .newDocumentBuilder()
+                    .parse(new %s(new %s(xml)));
+              }\
+              """
+                  .formatted(
+                      name(Document.class),
+                      name(DocumentBuilderFactory.class),
+                      name(org.xml.sax.InputSource.class),
+                      name(StringReader.class)));
       default -> Optional.empty();
     };
   }

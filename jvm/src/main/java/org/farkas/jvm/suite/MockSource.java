@@ -239,7 +239,7 @@ final class MockSource {
             && (value instanceof String
                 ? type == String.class
                 : type.isPrimitive() || type == value.getClass());
-    return exact || !isOverloaded(mock, method)
+    return exact || !(isOverloaded(mock, method) || (value == null && !context.lambdas()))
         ? new Argument(text, true)
         : new Argument(
             "(%s) %s".formatted(types.of(type), value == null ? "isNull()" : "eq(" + text + ")"),

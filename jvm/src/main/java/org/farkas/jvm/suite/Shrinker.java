@@ -1,11 +1,14 @@
 package org.farkas.jvm.suite;
 
+import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.reduce.Reducer;
@@ -55,7 +58,8 @@ final class Shrinker {
       Evaluation<Candidate> test,
       Predicate<Evaluation<Candidate>> acceptable) {
     Shrinker shrinker = new Shrinker(tools.fitness, budget, test, acceptable);
-    if (shrinker.attempt(test.test().sequence())) {
+    if (shrinker.removeUnused() || shrinker.attempt(test.test().sequence())) {
+      shrinker.removeOtherCalls();
       shrinker.removeParts();
       shrinker.removeSteps();
       shrinker.removeParts();
@@ -73,10 +77,34 @@ final class Shrinker {
     return best.test().sequence();
   }
 
-  private boolean attempt(Sequence smaller) {
-    if (smaller.size() == 0 || budget.exhausted()) {
-      return false;
+  /**
+   * Removes the answers that the run has not asked for. This one attempt is made even after the
+   * budget, because they would cost more in each later step.
+   */
+  private boolean removeUnused() {
+    Sequence fewer = current();
+    for (Step step : current().steps()) {
+      Set<Method> asked =
+          !step.isFake()
+              ? Set.of()
+              : best.test()
+                  .callsOf(step)
+                  .flatMap(it -> step.operation().fakedMethod(it.method()).stream())
+                  .collect(Collectors.toSet());
+      Step used = step;
+      for (Method each : step.answered()) {
+        used = asked.contains(each) ? used : used.withoutAnswers(each);
+      }
+      fewer = used.equals(step) ? fewer : fewer.withPruned(used);
     }
+    return !fewer.equals(current()) && !budget.cancelled() && accepts(fewer);
+  }
+
+  private boolean attempt(Sequence smaller) {
+    return smaller.size() > 0 && !budget.exhausted() && accepts(smaller);
+  }
+
+  private boolean accepts(Sequence smaller) {
     Evaluation<Candidate> run = fitness.run(smaller);
     Usage usage = fitness.catalog().usage();
     boolean accepted =
@@ -95,6 +123,15 @@ final class Shrinker {
     }
     best = before;
     return false;
+  }
+
+  /** Most tests need only their last call, and what makes its arguments. */
+  private void removeOtherCalls() {
+    int last = current().steps().getLast().id();
+    Sequence alone = current().retaining(it -> it.id() == last);
+    if (alone.size() < current().size() - 1) {
+      attempt(alone);
+    }
   }
 
   /** Removes the answers and properties that the test does not need; the outer ones first. */

@@ -81,6 +81,9 @@ final class TellingTests {
                         && catalog.isUnderTest(each.operation().owner()))
         && test.run().thrown().isEmpty()
         && all.stream()
+            .filter(
+                other ->
+                    other.sequence().steps().stream().anyMatch(it -> it.operation().equals(getter)))
             .filter(other -> !other.equals(test))
             .anyMatch(
                 other ->

@@ -63,9 +63,11 @@ final class TestSelection {
     BitSet initialised = (BitSet) covered.clone();
     MainPaths paths = tools.fitness().mainPaths();
     if (!goals.isGap()) {
-      paths
-          .tests()
-          .forEach(
+      // The tests that coverage needs keep half of the time.
+      long keptMillis = budget.remainingMillis() / 2;
+      paths.tests().stream()
+          .takeWhile(_ -> budget.remainingMillis() > keptMillis)
+          .forEachOrdered(
               main ->
                   shrunk(main, it -> paths.isAlike(main, it))
                       .filter(_ -> !budget.exhausted())

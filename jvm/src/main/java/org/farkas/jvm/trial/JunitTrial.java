@@ -65,10 +65,24 @@ public record JunitTrial(
     if (sources.equals(known.sources())) {
       return known;
     }
-    return of(
-        sources,
-        sources.values().stream().anyMatch(each -> each.contains(Suite.VARIED)),
-        _ -> true);
+    boolean varied = sources.values().stream().anyMatch(each -> each.contains(Suite.VARIED));
+    if (varied && !known.tests().isEmpty()) {
+      Suite once = of(sources, false, _ -> true);
+      if (once.tests().stream().allMatch(this::isAsKnown)) {
+        return once;
+      }
+    }
+    return of(sources, varied, _ -> true);
+  }
+
+  /** Such a test has had its repetitions, and has shown all its goals in each. */
+  private boolean isAsKnown(Suite.Test test) {
+    return known.tests().stream()
+        .anyMatch(
+            it ->
+                it.title().equals(test.title())
+                    && it.failed() == test.failed()
+                    && test.covered().stream().allMatch(it.covered()::get));
   }
 
   public Suite ofNew(Map<String, String> sources) {

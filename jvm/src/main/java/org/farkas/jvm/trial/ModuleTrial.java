@@ -53,6 +53,10 @@ public final class ModuleTrial {
 
   private final Map<Messages.RunTest, String> failures = new LinkedHashMap<>();
   private final Map<String, Set<SideEffect>> effects = new ConcurrentHashMap<>();
+
+  /** The classes whose suites have run before the first effect in their JVM. */
+  private final Set<String> cleared = new HashSet<>();
+
   private BitSet probes = new BitSet();
 
   /** A class and its test sources. */
@@ -171,6 +175,12 @@ public final class ModuleTrial {
                 .failure());
       }
     }
+    List<String> owners = order.stream().map(ModuleTrial::owner).toList();
+    int clean = (int) owners.stream().takeWhile(it -> !effects.containsKey(it)).count();
+    Set<String> later = Set.copyOf(owners.subList(clean, owners.size()));
+    if (order.size() == tests.size()) {
+      owners.stream().filter(it -> !later.contains(it)).forEach(cleared::add);
+    }
     return hit;
   }
 
@@ -207,39 +217,42 @@ public final class ModuleTrial {
 
   /**
    * By class, what its suite would do outside the sandbox. An initialiser runs only for the first
-   * suite that needs it, so after any effect each suite runs again with fresh classes.
+   * suite that needs it, so after any effect the suites run again, in a new JVM after each one that
+   * has an effect.
    */
   public Map<String, Set<SideEffect>> effects() {
     if (!effects.isEmpty()) {
       Queue<List<Messages.RunTest>> suites =
           new ConcurrentLinkedQueue<>(
-              tests.stream().collect(Collectors.groupingBy(ModuleTrial::owner)).values());
+              tests.stream()
+                  .filter(it -> !cleared.contains(owner(it)) && !effects.containsKey(owner(it)))
+                  .collect(Collectors.groupingBy(ModuleTrial::owner))
+                  .values());
       try (ChildJvm one = start();
           ChildJvm other = start();
           Background<Boolean> beside =
               Background.start(
                   "effects",
                   () -> {
-                    runEachFresh(suites, other);
+                    findEffects(suites, other);
                     return true;
                   })) {
-        runEachFresh(suites, one);
+        findEffects(suites, one);
         beside.result();
       }
     }
     return effects;
   }
 
-  private void runEachFresh(Queue<List<Messages.RunTest>> suites, ChildJvm jvm) {
+  private void findEffects(Queue<List<Messages.RunTest>> suites, ChildJvm jvm) {
     for (List<Messages.RunTest> suite = suites.poll(); suite != null; suite = suites.poll()) {
       if (budget.over()) {
         effects.putIfAbsent(owner(suite.getFirst()), Set.of(UNCHECKED));
         continue;
       }
-      jvm.reload();
       suite.forEach(it -> noteEffects(it, jvm.run(it)));
       if (effects.containsKey(owner(suite.getFirst()))) {
-        // In the old folder, the next suite would find what this one has written.
+        // The next suite would find the classes initialised, and the files written.
         jvm.restart();
       }
     }

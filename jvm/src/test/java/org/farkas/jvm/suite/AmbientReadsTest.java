@@ -32,6 +32,22 @@ class AmbientReadsTest extends SuiteFixture {
   }
 
   @Test
+  void theNumberOfPlatformBeansIsNotAsserted() throws Exception {
+    unit(
+        """
+        public class Unit {
+          static int beans(boolean all) {
+            return all ? java.lang.management.ManagementFactory.getPlatformMBeanServer().queryNames(null, null).size() : 0;
+          }
+        }
+        """);
+
+    assertThat(text(generated(TestPlatform.of(classPath))))
+        .contains("Unit.beans(true)")
+        .doesNotContain(", Unit.beans(true))");
+  }
+
+  @Test
   void aRunIsUnsteadyIfTheBudgetCannotPayForAllDates() throws Exception {
     unit(
         """

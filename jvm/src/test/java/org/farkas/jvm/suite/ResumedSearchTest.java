@@ -54,7 +54,7 @@ class ResumedSearchTest extends SuiteFixture {
       ClassSearch blocked = started(catalog, jvm, launcher);
       blocked.resume(CountedWork.budget(100), /* seeksTypes= */ false);
       jvm.close();
-      assertThat(blocked.openTargets().stream()).hasSize(2).allMatch(blocked::waitsForType);
+      assertThat(blocked.openTargets().stream()).hasSize(2).allMatch(blocked::isBlocked);
 
       started(new Catalog(permit), other, launcher)
           .resume(CountedWork.budget(1_000), /* seeksTypes= */ false);

@@ -12,6 +12,7 @@ import org.farkas.base.Activity;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.base.Deadline;
+import org.farkas.base.DebugLog;
 import org.jspecify.annotations.NullMarked;
 
 /** The access of one file to the processors and the time of a {@link ProjectQueue}. */
@@ -21,7 +22,6 @@ public final class QueuedFile {
   private static final double SWEEP_SHARE = 0.6;
 
   private static final long LEAST_DETAIL_MILLIS = 500;
-  private static final long LEAST_OVERRUN_MILLIS = 8_000;
 
   final ProjectQueue queue;
   final TimeAccount account;
@@ -126,12 +126,6 @@ public final class QueuedFile {
     return spareMillis() < -queue.toleranceMillis();
   }
 
-  /** Whether the total budget has been overrun noticeably already. */
-  public boolean isOverdue() {
-    return queue.hasDeadline()
-        && account.leftMillis() < -Math.max(LEAST_OVERRUN_MILLIS, queue.toleranceMillis());
-  }
-
   /** Whether it could not be compiled, swept and delivered beside the open files. */
   public boolean isTooLateToOpen() {
     return queue.hasDeadline()
@@ -233,7 +227,11 @@ public final class QueuedFile {
 
   /** Does work that needs one processor, when it is its turn. */
   public <T> T call(Rank rank, Supplier<T> work) {
-    return queue.processors.call(queue.effective(rank), priority(rank), () -> limited(rank, work));
+    return call(rank, priority(rank), work);
+  }
+
+  private <T> T call(Rank rank, double priority, Supplier<T> work) {
+    return queue.processors.call(queue.effective(rank), priority, () -> limited(rank, work));
   }
 
   /** Does some work for each item, each on a free processor. */
@@ -293,22 +291,28 @@ public final class QueuedFile {
 
   /** Writes and tries the suite, which uses up the time that is reserved for that. */
   public <T> T deliver(Supplier<T> work) {
-    return deliver(() -> {}, work);
+    return deliver(Rank.DELIVERY, priority(Rank.DELIVERY), () -> {}, work);
   }
 
-  /** The same with work that precedes it on its processor, and does not count as delivery. */
+  /**
+   * The same after a last search with the time that other deliveries have saved. So the files with
+   * little left to find go first, and those whose results cost least.
+   */
   public <T> T deliver(Runnable before, Supplier<T> work) {
-    return deliver(Rank.DELIVERY, before, work);
+    double decided = 1.0 + load.decided();
+    double priority = decided / (1.0 + load.open()) / (1.0 + (double) load.deliveryMillis());
+    return deliver(Rank.DELIVERY, queue.deterministic ? 0 : priority, before, work);
   }
 
   /** The same before any further pass, so that the other files learn what a delivery costs. */
   public <T> T deliverNow(Runnable before, Supplier<T> work) {
-    return deliver(Rank.SWEEP, before, work);
+    return deliver(Rank.SWEEP, 0, before, work);
   }
 
-  private <T> T deliver(Rank rank, Runnable before, Supplier<T> work) {
+  private <T> T deliver(Rank rank, double priority, Runnable before, Supplier<T> work) {
     return call(
         rank,
+        priority,
         () -> {
           before.run();
           account.startDelivery(this);
@@ -337,7 +341,9 @@ public final class QueuedFile {
     try (var _ = Activity.DELIVERY.start()) {
       result = work.get();
     }
-    account.pace.add(estimatedMillis, whole().nowMillis() - start);
+    long millis = whole().nowMillis() - start;
+    DebugLog.log("a delivery took %d ms for an estimate of %d", millis, estimatedMillis);
+    account.pace.add(estimatedMillis, millis);
     return result;
   }
 

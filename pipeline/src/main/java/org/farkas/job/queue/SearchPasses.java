@@ -42,8 +42,8 @@ public final class SearchPasses {
   /** The weight of a target that only lacks a test of its own function. */
   private static final double COVERED_WEIGHT = 0.02;
 
-  /** The weight of a target that waits for other units, whose passes then go first. */
-  private static final double WAITING_WEIGHT = 0.2;
+  /** The weight of a blocked target. The passes of other units go first. */
+  private static final double BLOCKED_WEIGHT = 0.2;
 
   /** A function or class that can be searched again and again, each time for what is left. */
   public interface Unit {
@@ -53,8 +53,8 @@ public final class SearchPasses {
     /** Whether a test of another function covers the target. */
     boolean isCoveredByOthers(Target target);
 
-    /** Whether the target needs something that the search of another unit may still find. */
-    default boolean waitsForOthers(Target target) {
+    /** Whether the target lacks an object that another search may find, or has another obstacle. */
+    default boolean isBlocked(Target target) {
       return false;
     }
 
@@ -66,6 +66,11 @@ public final class SearchPasses {
     /** The time that its sweep gets even if the run is short of time. */
     default long leastSweepMillis() {
       return LEAST_SWEEP_MILLIS;
+    }
+
+    /** Its passes grow up to this length. */
+    default long longestPassMillis() {
+      return Long.MAX_VALUE;
     }
 
     /** Whether some wanted target has had no search yet. */
@@ -220,7 +225,7 @@ public final class SearchPasses {
       double worth =
           unit.isCoveredByOthers(target)
               ? COVERED_WEIGHT
-              : unit.waitsForOthers(target) ? WAITING_WEIGHT : 1;
+              : unit.isBlocked(target) ? BLOCKED_WEIGHT : 1;
       return worth / attempt / attempt;
     }
 
@@ -242,7 +247,7 @@ public final class SearchPasses {
         return Math.min(unit.fixedMillis().getAsLong(), Math.max(LEAST_MILLIS, evenMillis));
       }
       if (lastMillis > 0) {
-        return GROWTH * lastMillis;
+        return Math.min(GROWTH * lastMillis, unit.longestPassMillis());
       }
       long base = Math.clamp(evenMillis / 2, LEAST_MILLIS, FIRST_MILLIS);
       long first = Math.clamp(FIRST_MILLIS_PER_TARGET * wanted.size(), base, LONGEST_FIRST_MILLIS);

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -148,6 +149,18 @@ public final class AmbientReads extends JdkHook {
   public static List<?> memoryBeans(List<?> beans) {
     return HOOK.active && Boolean.TRUE.equals(HOOK.replace(false, null, null, SALT))
         ? beans.stream().skip(1).toList()
+        : beans;
+  }
+
+  /** So do the results of a query to its own MBean server. */
+  public static @Nullable Set<?> queriedBeans(@Nullable Set<?> beans) {
+    if (!HOOK.active || beans == null) {
+      return beans;
+    }
+    Set<?> others = new LinkedHashSet<>(beans);
+    return others.removeIf(it -> String.valueOf(it).contains("type=MemoryPool"))
+            && Boolean.TRUE.equals(HOOK.replace(false, null, null, SALT))
+        ? others
         : beans;
   }
 

@@ -40,7 +40,9 @@ public record AnswerKey(int position, String type, String text) {
   }
 
   boolean matches(@Nullable Object[] arguments) {
-    return of(position, arguments[position]).filter(this::equals).isPresent();
+    return arguments[position] instanceof String given
+        ? given.equals(text) && isString()
+        : of(position, arguments[position]).filter(this::equals).isPresent();
   }
 
   public boolean isString() {

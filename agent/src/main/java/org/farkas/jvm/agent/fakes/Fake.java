@@ -48,6 +48,9 @@ public final class Fake {
   private static final int MAX_TEXT_LENGTH = 100;
   private static final int MAX_KEYS = 24;
 
+  /** A loop that asks a question such as {@code next()} so often always gets the same answer. */
+  private static final int MAX_POLLS = 150;
+
   /** What Mockito's {@code RETURNS_DEFAULTS} gives, besides zero for boxes. */
   @SuppressWarnings("JdkObsolete") // a method may return a LinkedList
   private static final Map<Class<?>, Supplier<Object>> EMPTY =
@@ -101,11 +104,13 @@ public final class Fake {
     private final List<Fake> fakes = new ArrayList<>();
 
     private final Consumer<Throwable> beforeThrow;
+    private final Runnable stop;
     private int step;
 
-    /** The consumer gets each exception that a fake throws. */
-    public Log(Consumer<Throwable> beforeThrow) {
+    /** The consumer gets each exception that a fake throws; {@code stop} ends an endless run. */
+    public Log(Consumer<Throwable> beforeThrow, Runnable stop) {
       this.beforeThrow = beforeThrow;
+      this.stop = stop;
     }
 
     /** Notes the index of the step that starts. */
@@ -144,6 +149,9 @@ public final class Fake {
       Object self, String method, Class<?> result, @Nullable Object[] arguments) throws Throwable {
     History history = histories.computeIfAbsent(method, _ -> new History(log.step));
     int call = history.calls.size();
+    if (call > MAX_POLLS && method.endsWith("()Z") && answers.containsKey(method)) {
+      log.stop.run();
+    }
     if (call < MAX_CALLS) {
       history.calls.add(Arrays.asList(arguments));
     }

@@ -2,6 +2,7 @@ package org.farkas.jvm.agent.inputs;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,11 +11,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.jspecify.annotations.NullMarked;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.xml.sax.InputSource;
 
 /**
- * How candidates make files and bytes. A written test has the same as expressions and helper
- * methods; see {@code org.farkas.jvm.source.InputSource}.
+ * How candidates make files, bytes and XML nodes. A written test has the same as expressions and
+ * helper methods; see {@code org.farkas.jvm.source.InputSource}.
  */
 @NullMarked
 public final class Inputs {
@@ -53,6 +58,20 @@ public final class Inputs {
 
   public static byte[] decoded(String base64) {
     return Base64.getDecoder().decode(base64);
+  }
+
+  /** It has no document type, which could name a file or a host. */
+  public static Document document(String xml) throws Exception {
+    if (xml.contains("<!")) {
+      throw new IllegalArgumentException("no plain document");
+    }
+    return DocumentBuilderFactory.newDefaultInstance()
+        .newDocumentBuilder()
+        .parse(new InputSource(new StringReader(xml)));
+  }
+
+  public static Element element(Document document) {
+    return document.getDocumentElement();
   }
 
   /** Some bytes between zeros. */

@@ -62,6 +62,7 @@ public final class BuildTrial {
             .lines()
             .filter(COMPILE_ERROR.asPredicate())
             .toList();
+    errors.forEach(it -> DebugLog.log("the build says: %s", it));
   }
 
   /** The tests of a class that fail or do not compile; empty if the build has not run its suite. */
@@ -108,7 +109,12 @@ public final class BuildTrial {
             run++;
           }
           case "skipped" -> run--;
-          case "failure", "error" -> failed.add(test);
+          case "failure", "error" -> {
+            failed.add(test);
+            DebugLog.log(
+                "%s fails in the build: %s: %.300s",
+                test, xml.getAttributeValue(null, "type"), xml.getAttributeValue(null, "message"));
+          }
           default -> {}
         }
       }

@@ -31,8 +31,8 @@ public final class ColdStarts {
     return bearer.equals(className) ? millis : 0;
   }
 
-  /** What the delivery that starts now will spend on them. */
+  /** What the delivery that starts now will spend on them; few suites need all at once. */
   synchronized long startDelivery() {
-    return deliveries++ < processors ? millis : 0;
+    return deliveries++ < processors ? millis / 2 : 0;
   }
 }

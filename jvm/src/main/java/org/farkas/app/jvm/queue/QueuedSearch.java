@@ -21,6 +21,9 @@ import org.farkas.job.queue.QueuedFile;
 import org.farkas.job.queue.SearchPasses;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassSearch;
+import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,12 +34,16 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class QueuedSearch implements SearchPasses.Unit {
   /** The estimate for observing, compiling and trying a suite in warm JVMs. */
-  private static final long SUITE_MILLIS = 500;
+  private static final long SUITE_MILLIS = 150,
+      MILLIS_PER_TEST = 10,
+      MILLIS_PER_STEP = 3,
+      MILLIS_PER_MOCKED_TYPE = 80;
 
-  private static final long SUITE_MILLIS_PER_TEST = 25;
+  /** Each later run of a suite with all others takes this part of that, in real time. */
+  private static final double RERUN_SHARE = 0.09;
 
-  /** The estimate for each later run of a suite with all others, in real time. */
-  private static final long RERUN_MILLIS = 30, RERUN_MILLIS_PER_TEST = 3;
+  /** Loading classes can take a whole slice. Before this many runs, a search gets further ones. */
+  private static final int LEAST_RUNS = 100, MORE_SLICES = 3;
 
   /** The steps of {@link SuiteTimes} get this part of the class's share of a total budget. */
   private static final double POLISHING_SHARE = 0.2;
@@ -46,7 +53,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
 
   private static final int MORE_TESTS = 8;
   private static final long SWEEP_MILLIS = 250, SWEEP_MILLIS_PER_TARGET = 25;
-  private static final long LEAST_SLICE_MILLIS = 100;
+  private static final long LEAST_SLICE_MILLIS = 100, LONG_PASS_MILLIS = 4_000;
 
   private final OpenSearch open;
   private final QueuedFile file;
@@ -54,7 +61,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
   private final Consumer<Boolean> running;
   private Optional<Map<Integer, Evaluation<Candidate>>> result = Optional.empty();
   private volatile List<Target> wanted = List.of();
-  private volatile Set<Target> waiting = Set.of();
+  private volatile Set<Target> blocked = Set.of();
   // One slice runs at a time, and the queue orders it before any later read.
   private long usedMillis;
   private int slices;
@@ -104,8 +111,8 @@ public final class QueuedSearch implements SearchPasses.Unit {
   }
 
   @Override
-  public boolean waitsForOthers(Target target) {
-    return waiting.contains(target);
+  public boolean isBlocked(Target target) {
+    return blocked.contains(target);
   }
 
   /** Evolution often needs long for its next target, and gives up by itself. */
@@ -121,6 +128,14 @@ public final class QueuedSearch implements SearchPasses.Unit {
     return Math.max(
         SearchPasses.Unit.super.leastSweepMillis(),
         plan.fixed() ? 0 : Math.min(useful, file.shareMillis().orElse(0) / 2));
+  }
+
+  /** It loses nothing by a break, so a deadline's time can follow the yield in short steps. */
+  @Override
+  public long longestPassMillis() {
+    return file.shareMillis().isEmpty()
+        ? Long.MAX_VALUE
+        : Math.max(LONG_PASS_MILLIS, usedMillis / 4);
   }
 
   @Override
@@ -175,34 +190,40 @@ public final class QueuedSearch implements SearchPasses.Unit {
     BitSet left = search.openTargets();
     boolean done = open.strategy().isDefault() ? search.isDone() : result.isPresent();
     wanted = plan.goals().keySet().stream().filter(it -> !done && left.get(goal(it))).toList();
-    waiting =
+    blocked =
         wanted.stream()
-            .filter(it -> slices > 0 && search.waitsForType(goal(it)))
+            .filter(it -> slices > 0 && search.isBlocked(goal(it)))
             .collect(Collectors.toSet());
     report(plan.starts().reserveOf(plan.className()));
     file.reserveAfterwards(
         plan.starts().finalTrialOf(plan.className()) / 4
-            + plan.reruns() * (RERUN_MILLIS + RERUN_MILLIS_PER_TEST * search.tests()));
+            + (long) (RERUN_SHARE * plan.reruns() * (double) suiteMillis()));
   }
 
+  private long suiteMillis() {
+    List<Sequence> tests = open.search().tests();
+    List<Step> steps = tests.stream().flatMap(it -> it.steps().stream()).toList();
+    long mocked = steps.stream().map(Step::operation).filter(Operation::isMock).distinct().count();
+    return SUITE_MILLIS
+        + MILLIS_PER_TEST * tests.size()
+        + MILLIS_PER_STEP * steps.size()
+        + MILLIS_PER_MOCKED_TYPE * mocked;
+  }
+
+  /** The passes leave a margin for slow deliveries. The last searches get what is left of it. */
   private void report(long startMillis) {
     int targets = plan.goals().size();
+    long millis = suiteMillis() + polishingMillis() / 2;
     file.report(
         new FileLoad(
             targets,
             Math.max(0, targets - open.search().openTargets().cardinality()),
-            0,
-            startMillis
-                + SUITE_MILLIS
-                + SUITE_MILLIS_PER_TEST * open.search().tests()
-                + polishingMillis() / 2));
+            plan.keepsJvm() || fixedMillis().isPresent() ? 0 : millis,
+            startMillis + millis));
   }
 
   /**
    * Searches, and then delivers: at once if nothing is left to search for, else after all passes.
-   *
-   * @throws Deadline.Passed if the class is left to a later run, because no time is left for its
-   *     suite
    */
   public <T> T runAndDeliver(Supplier<T> delivery) {
     new SearchPasses(file).run(List.of(this), List.of());
@@ -212,15 +233,25 @@ public final class QueuedSearch implements SearchPasses.Unit {
   }
 
   private void beforeDelivery() {
-    if (file.mayWait() && file.isOverdue()) {
-      file.report(new FileLoad(plan.goals().size(), 0, 0, 0));
-      throw new Deadline.Passed();
-    }
-    long saved = wanted.isEmpty() || fixedMillis().isPresent() ? 0 : file.savedMillis();
+    Deadline.check();
+    long saved =
+        wanted.isEmpty() || fixedMillis().isPresent() ? 0 : file.savedMillis() - suiteMillis();
     if (saved >= LEAST_SLICE_MILLIS) {
       slice(file.budget(saved), /* seeksTypes= */ true, /* last= */ true);
     }
+    for (int i = 0; i < MORE_SLICES && needsMore(); i++) {
+      slice(file.budget(LEAST_SLICE_MILLIS), /* seeksTypes= */ false, /* last= */ true);
+    }
     report(plan.starts().startDelivery());
+  }
+
+  /** Whether it has hardly run, or lacks a type that another class has built meanwhile. */
+  private boolean needsMore() {
+    ClassSearch search = open.search();
+    return fixedMillis().isEmpty()
+        && !search.isDone()
+        && !file.isLate()
+        && (search.fitness().runs() < LEAST_RUNS || search.lacksPooledType());
   }
 
   private int goal(Target target) {
@@ -228,7 +259,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
   }
 
   private long polishingMillis() {
-    long tests = MORE_TESTS + (long) open.search().tests();
+    long tests = MORE_TESTS + (long) open.search().tests().size();
     return Math.clamp(
         (long) (POLISHING_SHARE * (double) file.shareMillis().orElse(0)),
         LEAST_MILLIS_PER_TEST * tests,

@@ -51,6 +51,6 @@ public record SuiteTimes(
             ? 0
             : strengthening,
         millis / 10,
-        OptionalLong.of(2 * millis));
+        OptionalLong.of(millis));
   }
 }

@@ -5,17 +5,19 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The executors that the project's code creates in a run. They end with it, because their threads
+ * The threads and executors that the project's code starts in a run. They end with it, because they
  * would fill the JVM, and their periodic tasks would disturb later runs.
  */
 @NullMarked
-public final class ThreadPools {
+public final class RunThreads {
   private static final long WAIT_MILLIS = 20;
   private static final Queue<ExecutorService> CREATED = new ConcurrentLinkedQueue<>();
+  private static final Queue<Thread> STARTED = new ConcurrentLinkedQueue<>();
 
-  private ThreadPools() {}
+  private RunThreads() {}
 
   /** Whether a static method gives a new executor. */
   static boolean isFactory(String owner, String name, String descriptor) {
@@ -35,8 +37,17 @@ public final class ThreadPools {
     }
   }
 
+  /** Called with the receiver of any method {@code start()}. */
+  public static void starts(@Nullable Object receiver) {
+    if (receiver instanceof Thread thread
+        && thread.getState() == Thread.State.NEW
+        && !Guards.inStaticInitialiser()) {
+      STARTED.add(thread);
+    }
+  }
+
   static void shutDown() {
-    if (CREATED.isEmpty()) {
+    if (CREATED.isEmpty() && STARTED.isEmpty()) {
       return;
     }
     Guards.markStopped(
@@ -46,9 +57,17 @@ public final class ThreadPools {
       for (ExecutorService each : CREATED) {
         each.awaitTermination(WAIT_MILLIS, TimeUnit.MILLISECONDS);
       }
-    } catch (InterruptedException _) {
-      // The watchdog has ended the wait, and a thread that is left counts towards the JVM's limit.
+      for (Thread each : STARTED) {
+        // A loop may catch the interrupt, and wait again before it ends.
+        for (int i = 0; i < WAIT_MILLIS && each.isAlive(); i++) {
+          each.interrupt();
+          each.join(1);
+        }
+      }
+    } catch (InterruptedException | Guards.Stop _) {
+      // A guard has ended the wait, and a thread that is left counts towards the JVM's limit.
     }
     CREATED.clear();
+    STARTED.clear();
   }
 }
