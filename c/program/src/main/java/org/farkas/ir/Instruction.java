@@ -187,9 +187,24 @@ public sealed interface Instruction {
       Value.Register result, Value address, int alignBytes, boolean isVolatile, SourceSpan where)
       implements Instruction {}
 
-  /** Writes a value at an address. */
-  record Store(Value value, Value address, int alignBytes, boolean isVolatile, SourceSpan where)
-      implements Instruction {}
+  /**
+   * Writes a value at an address.
+   *
+   * @param isAtomicUpdate whether it is one operation with the load before it. That changes no
+   *     result, so the text form omits it.
+   */
+  record Store(
+      Value value,
+      Value address,
+      int alignBytes,
+      boolean isVolatile,
+      boolean isAtomicUpdate,
+      SourceSpan where)
+      implements Instruction {
+    public Store(Value value, Value address, int alignBytes, boolean isVolatile, SourceSpan where) {
+      this(value, address, alignBytes, isVolatile, false, where);
+    }
+  }
 
   /**
    * {@code base + constantBytes + sum(index_i * scale_i)}; indices are sign-extended or truncated

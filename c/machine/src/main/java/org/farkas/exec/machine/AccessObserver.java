@@ -86,7 +86,11 @@ final class AccessObserver {
       registers.add(
           new Accesses.Write(
               input.id(), new Accesses.Span(offset, op.width() / Byte.SIZE), x.bits(op.value())));
-      listable = x.reference(op.value()) == null && registers.size() <= Accesses.MAX_WRITES;
+      // Under clang, a suite cannot see an atomic update.
+      listable =
+          x.reference(op.value()) == null
+              && !op.isAtomicUpdate()
+              && registers.size() <= Accesses.MAX_WRITES;
     }
   }
 

@@ -150,7 +150,8 @@ record InstructionDecoder(ProgramImage program, Decoder.OperandIndex operands, U
               width(type),
               type instanceof Type.Pointer,
               Math.max(1, i.alignBytes()),
-              i.isVolatile());
+              i.isVolatile(),
+              i.isAtomicUpdate());
     };
   }
 

@@ -80,7 +80,13 @@ sealed interface Op {
 
   /** A scalar store; likewise. */
   record Store(
-      int value, int address, int width, boolean pointer, int alignBytes, boolean isVolatile)
+      int value,
+      int address,
+      int width,
+      boolean pointer,
+      int alignBytes,
+      boolean isVolatile,
+      boolean isAtomicUpdate)
       implements Op {}
 
   record LoadAggregate(int result, int address, Type.Aggregate type) implements Op {}

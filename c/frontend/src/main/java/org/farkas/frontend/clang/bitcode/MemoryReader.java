@@ -103,7 +103,7 @@ final class MemoryReader {
     Optional<Value> updated = update(operation, old, argument, where, out);
     out.add(
         updated.isPresent()
-            ? new Instruction.Store(updated.get(), address, alignBytes, isVolatile, where)
+            ? new Instruction.Store(updated.get(), address, alignBytes, isVolatile, true, where)
             : new Instruction.Unsupported(
                 Optional.empty(), "atomic operation number " + operation, where));
   }
@@ -175,7 +175,7 @@ final class MemoryReader {
     out.add(new Instruction.Load(old, address, alignBytes, isVolatile, where));
     out.add(new Instruction.Compare(equal, Predicate.EQ, old, expected, where));
     out.add(new Instruction.Select(stored, equal, desired, old, where));
-    out.add(new Instruction.Store(stored, address, alignBytes, isVolatile, where));
+    out.add(new Instruction.Store(stored, address, alignBytes, isVolatile, true, where));
     Value.Register result = function.register(instruction);
     Value.Register half = function.fresh(result.type());
     Value nothing = new Value.Undefined(result.type(), true);
