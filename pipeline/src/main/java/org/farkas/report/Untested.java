@@ -31,7 +31,8 @@ public record Untested(
         file,
         0,
         "",
-        "no time was left to compile it; run the command again",
+        "no time was left to %s it; run the command again"
+            .formatted(file.endsWith(".java") ? "search" : "compile"),
         1,
         Map.of(),
         true,

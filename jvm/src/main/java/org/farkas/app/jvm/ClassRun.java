@@ -175,7 +175,8 @@ final class ClassRun {
   private boolean isRichInTime(QueuedFile time) {
     return project.totalMillis().isEmpty()
         || project.deterministic()
-        || time.spareMillis() > minorMillis() + project.totalMillis().orElse(0) / 10;
+        || time.spareMillis()
+            > minorMillis() + project.totalMillis().orElse(0) / (entry.isGenerated() ? 4 : 15);
   }
 
   private long minorMillis() {

@@ -100,7 +100,7 @@ final class JavaCode implements AutoCloseable {
       return isGenerated() || weight() == 1;
     }
 
-    private boolean isGenerated() {
+    boolean isGenerated() {
       return source.toString().matches("(.*/)?(target|build)/generated.*");
     }
   }

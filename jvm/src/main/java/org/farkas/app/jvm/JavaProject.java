@@ -218,7 +218,8 @@ final class JavaProject implements Project {
   public Comparator<Source> runOrder() {
     return project.totalMillis().isEmpty()
         ? Project.super.runOrder()
-        : Comparator.<Source, Boolean>comparing(it -> it instanceof Module own && own.minor)
+        : Comparator.<Source, Boolean>comparing(
+                it -> it instanceof Module own && own.entry.isGenerated())
             .thenComparingLong(it -> -it.weight());
   }
 
@@ -285,7 +286,7 @@ final class JavaProject implements Project {
     private final JavaCode.Entry entry;
     private final ClassRun run;
     private final long weight;
-    private final boolean minor;
+
     private ProjectClass.@Nullable Origin origin;
 
     /** The final trial needs the class again, but a large project must not fill the heap. */
@@ -294,7 +295,7 @@ final class JavaProject implements Project {
     Module(JavaCode.Entry entry) {
       this.entry = entry;
       this.weight = entry.weight();
-      this.minor = entry.isMinor();
+
       this.run = new ClassRun(code, entry, options, project, user);
     }
 
@@ -310,7 +311,7 @@ final class JavaProject implements Project {
 
     @Override
     public long compileMillis() {
-      return minor ? 0 : FIXED_MILLIS;
+      return entry.isMinor() ? 0 : FIXED_MILLIS;
     }
 
     /** Committed tests always run. */

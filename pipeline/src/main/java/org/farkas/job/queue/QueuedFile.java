@@ -15,7 +15,10 @@ import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.jspecify.annotations.NullMarked;
 
-/** The access of one file to the processors and the time of a {@link ProjectQueue}. */
+/**
+ * The access of one file to the processors and the time of a {@link ProjectQueue}. The file is long
+ * because every stage of every language takes its limit from here.
+ */
 @NullMarked
 public final class QueuedFile {
   /** The sweeps plan with this part of the time for searches. */
@@ -37,6 +40,7 @@ public final class QueuedFile {
   private final AtomicLong earlyMillis = new AtomicLong();
 
   private volatile boolean mayWait;
+  private volatile long excusedMillis;
 
   QueuedFile(ProjectQueue queue, TimeAccount account, long weight, long compileMillis) {
     this.queue = queue;
@@ -320,6 +324,11 @@ public final class QueuedFile {
         });
   }
 
+  /** Says that a part of its running delivery was work that no later one repeats. */
+  public void excuse(long millis) {
+    excusedMillis = millis;
+  }
+
   /** Its part, by its open targets, of the time that deliveries will not need before a deadline. */
   public long savedMillis() {
     return queue.hasDeadline()
@@ -343,7 +352,7 @@ public final class QueuedFile {
     }
     long millis = whole().nowMillis() - start;
     DebugLog.log("a delivery took %d ms for an estimate of %d", millis, estimatedMillis);
-    account.pace.add(estimatedMillis, millis);
+    account.pace.add(estimatedMillis, millis - excusedMillis);
     return result;
   }
 

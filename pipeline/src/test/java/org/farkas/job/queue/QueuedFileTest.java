@@ -73,6 +73,25 @@ class QueuedFileTest {
   }
 
   @Test
+  void theStartOfToolsDoesNotRaiseTheReserveOfOtherFiles() {
+    QueuedFile first = queue.add(1, 0);
+    QueuedFile other = queue.add(1, 0);
+    other.report(new FileLoad(1, 1, 0, 100_000));
+    long before = other.spareMillis();
+
+    first.report(new FileLoad(1, 1, 0, 3_000));
+    first.deliver(
+        () -> {
+          whole.spend(9_000 * 1_000_000L);
+          first.excuse(6_000);
+          return true;
+        });
+    queue.close(first);
+
+    assertThat(before - other.spareMillis()).isEqualTo(9_000);
+  }
+
+  @Test
   void savedTimeIsDividedByOpenTargets() {
     QueuedFile hard = queue.add(1, 0);
     QueuedFile easy = queue.add(1, 0);

@@ -156,7 +156,10 @@ public final class MavenModules {
             .map(Path::of)
             .filter(Files::isRegularFile);
     Path folder = Path.of(pom.text("build/sourceDirectory"));
-    return Stream.concat(ProjectFiles.below(folder, ".java").stream(), compiled)
+    Path processed = Path.of(pom.text("build/directory"), "generated-sources/annotations");
+    return Stream.concat(
+            Stream.of(folder, processed).flatMap(it -> ProjectFiles.below(it, ".java").stream()),
+            compiled)
         .map(root::named)
         .distinct()
         .toList();

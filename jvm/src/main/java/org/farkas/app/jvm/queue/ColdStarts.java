@@ -10,19 +10,18 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class ColdStarts {
   private final long millis;
-  private final int processors;
   private @Nullable String bearer;
-  private int deliveries;
+  private long unspentMillis;
 
   /** Each processor needs its own JVMs, which take about {@code millis} to start. */
   public ColdStarts(long millis, int processors) {
     this.millis = millis;
-    this.processors = processors;
+    this.unspentMillis = millis * processors / 2; // few modules need all kinds on all processors
   }
 
   /** What a class must keep for them. The first class of the module does so for all. */
   synchronized long reserveOf(String className) {
-    return deliveries == 0 ? finalTrialOf(className) : 0;
+    return finalTrialOf(className) > 0 ? unspentMillis : 0;
   }
 
   /** The same for the new JVMs of the final trial, as processor time. */
@@ -31,8 +30,10 @@ public final class ColdStarts {
     return bearer.equals(className) ? millis : 0;
   }
 
-  /** What the delivery that starts now will spend on them; few suites need all at once. */
-  synchronized long startDelivery() {
-    return deliveries++ < processors ? millis / 2 : 0;
+  /** The part that they explain of the time by which a delivery has exceeded its estimate. */
+  synchronized long explain(long excessMillis) {
+    long part = Math.clamp(excessMillis, 0, unspentMillis);
+    unspentMillis -= part;
+    return part;
   }
 }

@@ -210,10 +210,14 @@ public final class QueuedSearch implements SearchPasses.Unit {
         + MILLIS_PER_MOCKED_TYPE * mocked;
   }
 
+  private long deliveryMillis() {
+    return suiteMillis() + polishingMillis() / 2;
+  }
+
   /** The passes leave a margin for slow deliveries. The last searches get what is left of it. */
   private void report(long startMillis) {
     int targets = plan.goals().size();
-    long millis = suiteMillis() + polishingMillis() / 2;
+    long millis = deliveryMillis();
     file.report(
         new FileLoad(
             targets,
@@ -227,9 +231,16 @@ public final class QueuedSearch implements SearchPasses.Unit {
    */
   public <T> T runAndDeliver(Supplier<T> delivery) {
     new SearchPasses(file).run(List.of(this), List.of());
+    Supplier<T> measured =
+        () -> {
+          long dueMillis = file.whole().nowMillis() + deliveryMillis();
+          T delivered = delivery.get();
+          file.excuse(plan.starts().explain(file.whole().nowMillis() - dueMillis));
+          return delivered;
+        };
     return wanted.isEmpty()
-        ? file.deliverNow(this::beforeDelivery, delivery)
-        : file.deliver(this::beforeDelivery, delivery);
+        ? file.deliverNow(this::beforeDelivery, measured)
+        : file.deliver(this::beforeDelivery, measured);
   }
 
   private void beforeDelivery() {
@@ -242,7 +253,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
     for (int i = 0; i < MORE_SLICES && needsMore(); i++) {
       slice(file.budget(LEAST_SLICE_MILLIS), /* seeksTypes= */ false, /* last= */ true);
     }
-    report(plan.starts().startDelivery());
+    report(0);
   }
 
   /** Whether it has hardly run, or lacks a type that another class has built meanwhile. */
