@@ -3,6 +3,7 @@ package org.farkas.jvm.agent;
 import java.io.InputStream;
 import java.net.URL;
 import java.util.regex.Pattern;
+import org.farkas.jvm.agent.ambient.AmbientReads;
 import org.farkas.jvm.agent.ambient.Decisions;
 import org.farkas.jvm.agent.container.Container;
 import org.jspecify.annotations.NullMarked;
@@ -143,8 +144,14 @@ public final class Guards {
   public static void forbidden(String reason) {
     boolean files = reason.equals(StopReasons.FILE) || reason.equals(StopReasons.FILE_SYSTEM);
     if (reason.equals(StopReasons.EXIT)
-        || !(inStaticInitialiser() || isIn(LOGGER_FACTORY) || (files && isIn(APPENDER)))
-        || ToleratedEffects.isAvoided(reason)) {
+        || !(inStaticInitialiser() || isIn(LOGGER_FACTORY) || (files && isIn(APPENDER)))) {
+      throw stop(reason);
+    }
+    if (ToleratedEffects.isAvoided(reason)) {
+      // A library may catch this, and hide the effect from the next test that the oracle runs.
+      if (AmbientReads.isActive()) {
+        SubjectLoader.discardLibraries();
+      }
       throw stop(reason);
     }
     ToleratedEffects.add(reason);

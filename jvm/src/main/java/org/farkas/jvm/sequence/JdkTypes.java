@@ -240,7 +240,10 @@ public final class JdkTypes {
     }
     String name = member instanceof Constructor ? "<init>" : member.getName();
     String descriptor = Operation.descriptor(code);
-    return isValue
+    // A thread is harmless until it is started; without a name, it would get a running number.
+    boolean namedThread =
+        owner == Thread.class && (name + descriptor).equals("<init>(Ljava/lang/String;)V");
+    return (isValue || namedThread)
         && !AVOIDED.matcher(owner.getName() + "." + name + descriptor).matches()
         && ForbiddenCalls.reason(owner.getName().replace('.', '/'), name, descriptor).isEmpty();
   }

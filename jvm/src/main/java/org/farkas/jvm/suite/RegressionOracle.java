@@ -165,8 +165,17 @@ final class RegressionOracle {
             test ->
                 test.run().crashes()
                     ? Stream.of(test)
-                    : invariant(test, jvm.vary(test.request(fuel), budget)).stream())
+                    : invariant(test, varied(test, jvm, budget)).stream())
         .toList();
+  }
+
+  /** After a guard has stopped an initialiser, the next test must meet that initialiser too. */
+  private Variation.Outcome varied(TestCase test, ChildJvm jvm, Budget budget) {
+    Variation.Outcome outcome = jvm.vary(test.request(fuel), budget);
+    if (outcome.results().getFirst().end() == Messages.End.STOPPED) {
+      jvm.reload();
+    }
+    return outcome;
   }
 
   private Optional<TestCase> invariant(TestCase test, Variation.Outcome outcome) {
