@@ -107,8 +107,8 @@ public final class Guards {
     return new Stop();
   }
 
-  static void stopEndless() {
-    throw stop(StopReasons.ENDLESS);
+  static Stop endless() {
+    return stop(StopReasons.ENDLESS);
   }
 
   static boolean inStaticInitialiser() {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Runner {
   private final Messages.Setup setup;
   private final BitSet present = new BitSet();
-  private final Fake.Log fakes = new Fake.Log(Guards::thrown, Guards::stopEndless);
+  private final Fake.Log fakes = new Fake.Log(Guards::thrown, Guards::endless);
   private final List<Method> resets = new ArrayList<>();
   private final List<String> patterns = new ArrayList<>();
   private final List<Snapshot> snapshots = new ArrayList<>();

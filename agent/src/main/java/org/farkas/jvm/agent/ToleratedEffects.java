@@ -67,9 +67,7 @@ final class ToleratedEffects {
    */
   static boolean isTestLog(List<Object> files, String method) {
     // Here the home folder is the working folder too, so only a relative name shows that a file is
-    // in
-    // the project. Its folder may be made by an absolute name, because the file itself is judged
-    // next.
+    // in the project. Its folder may have an absolute name, because the file itself is judged next.
     boolean makesFolder = method.matches("mkdirs?|createDirector(y|ies)");
     return !files.isEmpty()
         && files.stream()

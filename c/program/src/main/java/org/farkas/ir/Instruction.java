@@ -190,8 +190,7 @@ public sealed interface Instruction {
   /**
    * Writes a value at an address.
    *
-   * @param isAtomicUpdate whether it is one operation with the load before it. That changes no
-   *     result, so the text form omits it.
+   * @param isAtomicUpdate whether it is one operation with the load before it
    */
   record Store(
       Value value,

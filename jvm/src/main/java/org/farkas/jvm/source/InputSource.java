@@ -1,8 +1,8 @@
 package org.farkas.jvm.source;
 
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,14 +86,14 @@ public record InputSource(SourceContext context) {
               private static %s document(String xml) throws Exception {
                 return %s.newInstance()
                     .newDocumentBuilder()
-                    .parse(new %s(new %s(xml)));
+                    .parse(new %s(xml.getBytes(%s.UTF_8)));
               }\
               """
                   .formatted(
                       name(Document.class),
                       name(DocumentBuilderFactory.class),
-                      name(org.xml.sax.InputSource.class),
-                      name(StringReader.class)));
+                      name(ByteArrayInputStream.class),
+                      name(StandardCharsets.class)));
       default -> Optional.empty();
     };
   }

@@ -104,11 +104,11 @@ public final class Fake {
     private final List<Fake> fakes = new ArrayList<>();
 
     private final Consumer<Throwable> beforeThrow;
-    private final Runnable stop;
+    private final Supplier<Error> stop;
     private int step;
 
     /** The consumer gets each exception that a fake throws; {@code stop} ends an endless run. */
-    public Log(Consumer<Throwable> beforeThrow, Runnable stop) {
+    public Log(Consumer<Throwable> beforeThrow, Supplier<Error> stop) {
       this.beforeThrow = beforeThrow;
       this.stop = stop;
     }
@@ -150,7 +150,7 @@ public final class Fake {
     History history = histories.computeIfAbsent(method, _ -> new History(log.step));
     int call = history.calls.size();
     if (call > MAX_POLLS && method.endsWith("()Z") && answers.containsKey(method)) {
-      log.stop.run();
+      throw log.stop.get();
     }
     if (call < MAX_CALLS) {
       history.calls.add(Arrays.asList(arguments));

@@ -1,8 +1,8 @@
 package org.farkas.jvm.agent.inputs;
 
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.jspecify.annotations.NullMarked;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
-import org.xml.sax.InputSource;
 
 /**
  * How candidates make files, bytes and XML nodes. A written test has the same as expressions and
@@ -67,7 +66,7 @@ public final class Inputs {
     }
     return DocumentBuilderFactory.newDefaultInstance()
         .newDocumentBuilder()
-        .parse(new InputSource(new StringReader(xml)));
+        .parse(new ByteArrayInputStream(encoded(xml)));
   }
 
   public static Element element(Document document) {

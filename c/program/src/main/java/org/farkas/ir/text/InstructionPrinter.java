@@ -57,7 +57,8 @@ final class InstructionPrinter {
       case Instruction.Store i ->
           "store "
               + list(value(i.value()), value(i.address()))
-              + access(i.alignBytes(), i.isVolatile());
+              + access(i.alignBytes(), i.isVolatile())
+              + flag(i.isAtomicUpdate(), "atomic");
       case Instruction.PointerAdd i ->
           "pointer_add"
               + flag(i.inBounds(), "inbounds")

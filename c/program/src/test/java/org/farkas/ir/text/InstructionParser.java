@@ -136,7 +136,12 @@ final class InstructionParser {
         Value value = values.value(line);
         Value address = next(line);
         yield new Instruction.Store(
-            value, address, align(line), line.accept("volatile"), line.place());
+            value,
+            address,
+            align(line),
+            line.accept("volatile"),
+            line.accept("atomic"),
+            line.place());
       }
       case "call" -> call(Optional.empty(), line);
       case "unsupported" ->
