@@ -115,7 +115,14 @@ public record JavaSuite(
             .flatMap(List::stream)
             .map(Path::toString)
             .toList());
-    List<String> suites = subject.topLevelNames().stream().map(name -> name + "Test").toList();
+    // Without a generated suite, the name would select the project's own tests.
+    Path compiled = testClasses();
+    List<String> suites =
+        subject.topLevelNames().stream()
+            .map(name -> name + "Test")
+            .map(
+                it -> Files.exists(compiled.resolve(it.replace('.', '/') + ".class")) ? it : "none")
+            .toList();
     Command mutated =
         run(
             "java",

@@ -114,7 +114,9 @@ public final class KnownObjects {
   }
 
   static boolean isObject(Step step) {
-    return step.operation().member() != null && !JdkTypes.isAtomic(step.type().raw());
+    return step.operation().member() != null
+        && !step.operation().isRandom()
+        && !JdkTypes.isAtomic(step.type().raw());
   }
 
   /** How an object was made, with the later calls on it. */

@@ -47,7 +47,8 @@ public final class ObjectPool {
       return;
     }
     Recipe recipe = Recipe.of(test, made);
-    if (recipe.steps().size() <= MAX_STEPS) {
+    if (recipe.steps().size() <= MAX_STEPS
+        && recipe.steps().steps().stream().noneMatch(it -> it.operation().isRandom())) {
       add(type, maker, recipe, telling);
     }
   }

@@ -286,6 +286,9 @@ public final class Catalog {
       subtypesOf(type).forEach(each -> own(each, type).forEach(found::add));
       external(type).forEach(found::add);
     }
+    if (!found.stream().allMatch(Operation::isRandom)) {
+      found.removeIf(Operation::isRandom); // its tests would be dropped as unstable
+    }
     if (isUnderTest(type)) {
       found.addAll(entryPoints.creatorsOf(type));
       if (type.getSuperclass() != null && type.getSuperclass().isEnum()) {

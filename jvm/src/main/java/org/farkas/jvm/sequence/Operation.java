@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
@@ -143,6 +144,13 @@ public final class Operation {
 
   public boolean isMock() {
     return style.isMockito();
+  }
+
+  /** Whether its name says that it draws its result, and a test cannot pass it a seeded source. */
+  public boolean isRandom() {
+    return (name().startsWith("random") || name().endsWith("Random"))
+        && !RandomGenerator.class.isAssignableFrom(result())
+        && parameters().stream().noneMatch(RandomGenerator.class::isAssignableFrom);
   }
 
   /** The number of methods that a test writes for a fake even without answers. */

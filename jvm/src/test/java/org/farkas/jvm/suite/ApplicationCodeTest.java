@@ -46,6 +46,25 @@ class ApplicationCodeTest extends SuiteFixture {
   }
 
   @Test
+  void anObjectComesFromASeededFactoryRatherThanARandomOne() throws IOException {
+    unit(
+        """
+        import java.util.Random;
+        public class Unit {
+          static String prize(Lot lot) { return lot.wins ? "cake" : "none"; }
+        }
+        final class Lot {
+          final boolean wins;
+          private Lot(boolean wins) { this.wins = wins; }
+          static Lot random() { return random(new Random()); }
+          static Lot random(Random source) { return new Lot(source.nextInt(3) == 0); }
+        }
+        """);
+
+    assertThat(covered(generated(TestPlatform.of(classPath)))).isEqualTo(2);
+  }
+
+  @Test
   void aThreadEndsWithTheTestThatStartsIt() throws IOException {
     unit(
         """

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.NullMarked;
 /** An element of a {@code pom.xml}, or of the effective POM that Maven writes. */
 @NullMarked
 record Pom(String name, String text, List<Pom> children) {
+  private static final Pattern LEAF = Pattern.compile("<([^<>]++)>[^<]*+</\\1>");
+
   /** The projects of a file; none if it cannot be read. */
   static List<Pom> read(Path file) {
     try {
@@ -38,10 +41,19 @@ record Pom(String name, String text, List<Pom> children) {
       return element(
           "",
           factory.createXMLStreamReader(
-              new StringReader(xml.substring(Math.max(0, xml.indexOf('<'))))));
+              new StringReader(wellFormed(xml.substring(Math.max(0, xml.indexOf('<')))))));
     } catch (XMLStreamException _) {
       return new Pom("", "", List.of());
     }
+  }
+
+  /**
+   * A plugin may set a property whose name is not valid in XML. Maven writes it all the same, and
+   * then leaves a declaration before each project.
+   */
+  private static String wellFormed(String xml) {
+    return LEAF.matcher(xml.replaceAll("<\\?xml [^>]*>", ""))
+        .replaceAll(it -> it.group(1).matches("[\\p{L}_][\\p{L}\\w.-]*\\s*") ? "$0" : "");
   }
 
   /** Reads up to the end of the current element. */
