@@ -108,7 +108,8 @@ final class CModule implements Project.Source {
   public long compileMillis() {
     return needsNoSearch() || stored.filter(each -> each.hasSameSources(layout.root())).isPresent()
         ? 0
-        : ModuleCosts.of(Language.of(source.file())).compileMillis(weight());
+        : ModuleCosts.of(Language.of(source.file())).compileMillis(weight())
+            + project.measured.map(it -> it.headerMillis(source.file())).orElse(0L);
   }
 
   @Override

@@ -36,6 +36,9 @@ final class MeasuredModules {
   private static final OpenReason ONLY_LIBRARY =
       new OpenReason.OtherBound("no library test reaches it, and no source file's suite can");
 
+  /** To open a C++ file and try its suite takes about so many compilations of its headers. */
+  private static final int HEADER_COMPILATIONS = 3;
+
   private final CProject project;
   private final MeasuredFiles models;
 
@@ -91,6 +94,11 @@ final class MeasuredModules {
             module(file, it -> it.equals(file) || project.headerOwners.belongsTo(it, file))
                 .map(MeasuredModule::gap)
                 .map(it -> it.targets().size() + it.pairs().size()));
+  }
+
+  /** What the headers of a file add to the time for its own suite, as measured in this run. */
+  long headerMillis(Path file) {
+    return HEADER_COMPILATIONS * models.headerMillis(file);
   }
 
   /** Whether opening a C++ file would add nothing. A C file always gets its suite. */

@@ -101,6 +101,14 @@ public record MeasuredSource(
     }
   }
 
+  /** The functions that get mutants. */
+  public enum Mutated {
+    NOTHING,
+    /** Not those of C++ headers: several objects have them, and the linker takes the first. */
+    OWN_FUNCTIONS,
+    ALL
+  }
+
   /**
    * What to read.
    *
@@ -115,7 +123,7 @@ public record MeasuredSource(
       Set<Decision.Kind> marks,
       Predicate<Path> measured,
       boolean recordsCalls,
-      boolean findsMutants) {
+      Mutated mutated) {
     public Request(
         Path file,
         Language language,
@@ -123,7 +131,7 @@ public record MeasuredSource(
         Set<Decision.Kind> marks,
         Predicate<Path> measured,
         boolean recordsCalls) {
-      this(file, language, flags, marks, measured, recordsCalls, false);
+      this(file, language, flags, marks, measured, recordsCalls, Mutated.NOTHING);
     }
   }
 
@@ -216,7 +224,7 @@ public record MeasuredSource(
         cpp
             ? DecisionFinder.ofCpp(original, text, request.marks())
             : new DecisionFinder(original, text, request.marks(), false);
-    MutantFinder mutants = new MutantFinder(original, text, request.findsMutants());
+    MutantFinder mutants = new MutantFinder(original, text, request.mutated() != Mutated.NOTHING);
     List<Definition> functions = new ArrayList<>();
     List<AstNode> all = cpp ? new CppDeclarations(unit).definitions() : definitions(unit);
     List<AstNode> measured = new ArrayList<>();
@@ -232,8 +240,10 @@ public record MeasuredSource(
                 qualified,
                 where,
                 clang_getCursorLinkage(node.cursor()) != CXLinkage_External));
-        // Several objects have an inline function of a header, and the linker takes any of them.
-        boolean mutates = !cpp || where.file().matches(".*\\.(cc|cpp|cxx|c\\+\\+|C)");
+        boolean mutates =
+            !cpp
+                || request.mutated() == Mutated.ALL
+                || where.file().matches(".*\\.(cc|cpp|cxx|c\\+\\+|C)");
         finder.observe(mutates ? mutants::look : _ -> {});
         finder.function(name, node);
         mutants.function(name, node);

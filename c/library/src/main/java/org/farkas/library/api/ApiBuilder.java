@@ -94,7 +94,7 @@ final class ApiBuilder {
           new ApiOperation(
               call.name(),
               switch (call.kind()) {
-                case FUNCTION, HELPER -> Purpose.CALL;
+                case FUNCTION, HELPER, SET_UP -> Purpose.CALL;
                 case FIXTURE -> Purpose.FIXTURE;
                 case RELEASE -> Purpose.FREE;
               },

@@ -52,6 +52,11 @@ public record ApiOperation(
         && cpp.map(it -> it.kind() == CppInterface.Kind.FUNCTION).orElse(true);
   }
 
+  /** Whether it only stores values of the test, so that a check of them could not fail. */
+  public boolean setsUp() {
+    return cpp.filter(it -> it.kind() == CppInterface.Kind.SET_UP).isPresent();
+  }
+
   public boolean isStructure() {
     return purpose == Purpose.LITERAL || purpose == Purpose.ZEROED;
   }

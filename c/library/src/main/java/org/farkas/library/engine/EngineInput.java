@@ -61,7 +61,9 @@ final class EngineInput {
         limits.searchMillis(),
         limits.patienceMillis(),
         limits.polishMillis(),
-        limits.strengthenMillis());
+        limits.strengthenMillis(),
+        limits.deadline().millis(),
+        limits.deadline().millisPerTest());
     input.flags(request.wanted(), request.slots());
     input.flags(request.mutants(), request.mutants().length());
     input.list(api.types(), input::type);
@@ -71,6 +73,7 @@ final class EngineInput {
           input.numbers(
               it.purpose().ordinal(),
               flag(it.isTested() && request.needsTest().test(it.name())),
+              flag(it.setsUp()),
               it.parameters().size());
           it.parameters()
               .forEach(

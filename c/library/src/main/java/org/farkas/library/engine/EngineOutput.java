@@ -79,7 +79,7 @@ final class EngineOutput {
     List<Scenario.Operation> steps = line.path("steps").valueStream().map(reader::step).toList();
     return new LibraryTest(
         LibrarySearch.scenario(steps, reader.objects),
-        line.path("checks").valueStream().map(reader::check).toList(),
+        line.path("checks").valueStream().filter(reader::canFail).map(reader::check).toList(),
         line.path("key").asInt(steps.size() - 1),
         line.path("keepsBlocks").asBoolean(true),
         line.path("keepsState").asBoolean());
@@ -239,6 +239,15 @@ final class EngineOutput {
     }
     names.put(place, name);
     return name;
+  }
+
+  private boolean canFail(JsonNode check) {
+    return kind(check) != LibraryTest.Kind.NOT_NULL
+        || check.path(2).asInt() != ApiOperation.MAX_PARAMETERS
+        || Optional.ofNullable(operations.get(check.path(1).asInt()))
+            .flatMap(ApiOperation::cpp)
+            .filter(CppInterface.Call::allocates)
+            .isEmpty();
   }
 
   private LibraryTest.Expectation check(JsonNode check) {

@@ -193,9 +193,12 @@ public record LibraryObject(
    * Compiles a file with its mutants, whose numbers follow those of the files before it. Only
    * writes are checked, to protect the search. Empty if clang refuses the text, or the time runs
    * out.
+   *
+   * @param rest the code that follows it
    */
   public static Optional<Path> mutated(
-      MeasuredSource source, int firstNumber, Budget time, Path scratch) throws IOException {
+      MeasuredSource source, String rest, int firstNumber, Budget time, Path scratch)
+      throws IOException {
     MutatedText text =
         MutatedText.declaring(
             (source.language() == Language.C ? C_SWITCH : CPP_SWITCH)
@@ -206,7 +209,7 @@ public record LibraryObject(
     Path file = scratch.resolve("farkas_mutated" + ending(source));
     Path object = scratch.resolve("mutated.o");
     while (!time.over()) {
-      Files.writeString(file, text.forSuites(), StandardCharsets.ISO_8859_1);
+      Files.writeString(file, text.forSuites() + rest, StandardCharsets.ISO_8859_1);
       ToolRun run =
           expanded(
                   file,

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -148,12 +149,13 @@ public final class LibraryProgram {
   /**
    * Adds a second copy of the library to the search. Its symbols get a prefix.
    *
-   * @param objects replace the first of the library's own
+   * @param objects by the library's own object that each replaces. The first that has an inline
+   *     function gives it to all.
    */
-  public void addMutants(List<Path> objects) throws IOException {
-    List<Path> others = own.subList(objects.size(), own.size());
+  public void addMutants(SequencedMap<Path, Path> objects) throws IOException {
+    Stream<Path> others = own.stream().filter(it -> !objects.containsKey(it));
     Path copy = scratch.resolve("mutated.o");
-    join(Stream.concat(objects.stream(), others.stream()).toList(), copy);
+    join(Stream.concat(objects.values().stream(), others).toList(), copy);
     change(
         copy, "--redefine-syms=", defined.stream().map(it -> it + " " + SupportText.MUTATED + it));
     mutated = List.of(copy.toString());

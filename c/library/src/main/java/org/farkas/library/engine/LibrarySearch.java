@@ -39,6 +39,14 @@ public final class LibrarySearch {
   private LibrarySearch() {}
 
   /**
+   * When the search and the trial of its tests must have ended. The more tests it finds, the
+   * shorter its phases are.
+   */
+  public record Deadline(long millis, long millisPerTest) {
+    public static final Deadline NONE = new Deadline(Integer.MAX_VALUE, 0);
+  }
+
+  /**
    * How long it runs.
    *
    * @param counted whether times are counted work, so that one worker repeats its result
@@ -51,7 +59,8 @@ public final class LibrarySearch {
       long searchMillis,
       long patienceMillis,
       long polishMillis,
-      long strengthenMillis) {
+      long strengthenMillis,
+      Deadline deadline) {
     long allMillis() {
       return searchMillis + polishMillis + strengthenMillis;
     }

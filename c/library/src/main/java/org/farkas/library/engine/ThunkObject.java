@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.MeasuredSource;
@@ -23,11 +25,15 @@ import org.jspecify.annotations.NullMarked;
  * because it has the marked code of inline functions and templates.
  *
  * @param api has the calls that compile
+ * @param text the thunks, without the headers
  */
 @NullMarked
-public record ThunkObject(LibraryObject object, LibraryApi api) {
+public record ThunkObject(LibraryObject object, LibraryApi api, String text) {
   /** Clang reports a faulty instance of a template only for the first call that needs it. */
   private static final int MAX_ROUNDS = 8;
+
+  private static final int SAME_NAME_ROUND = 3;
+  private static final int SAME_CLASS_ROUND = 5;
 
   /** The text before the thunks, with one byte in each char. */
   public record Headers(String text, List<String> flags, Optional<LibraryObject.Marked> marked) {
@@ -46,7 +52,8 @@ public record ThunkObject(LibraryObject object, LibraryApi api) {
     for (int round = 1; ; round++) {
       LibraryApi api = LibraryApi.of(left, examples);
       CppThunks thunks = new CppThunks(api, left, !headers.flags.contains("-fno-exceptions"));
-      Files.writeString(file, headers.text + thunks.text(), StandardCharsets.ISO_8859_1);
+      String text = thunks.text();
+      Files.writeString(file, headers.text + text, StandardCharsets.ISO_8859_1);
       ObjectCache.Compiled compiled =
           LibraryObject.expanded(
               file,
@@ -61,13 +68,33 @@ public record ThunkObject(LibraryObject object, LibraryApi api) {
         return new ThunkObject(
             new LibraryObject(
                 object, headers.marked, SymbolTable.linkageOf(object), compiled.millis()),
-            api);
+            api,
+            text);
       }
       DebugLog.log(
           "%d calls do not compile: %s",
           blamed.size(),
           run.output().lines().filter(it -> it.contains("error: ")).limit(12).toList());
-      left = left.without(blamed);
+      left = left.without(suspects(blamed, left, round));
     }
+  }
+
+  /**
+   * Many calls may need one faulty instance, and each round blames only one. So later rounds also
+   * take out the calls of the same name, and then those on the same class.
+   */
+  private static Set<CppInterface.Call> suspects(
+      Set<CppInterface.Call> blamed, CppInterface all, int round) {
+    Function<CppInterface.Call, Object> kin =
+        it ->
+            round < SAME_NAME_ROUND
+                ? it
+                : round >= SAME_CLASS_ROUND && it.isMethod()
+                    ? it.parameters().getFirst().spelling()
+                    : it.name();
+    Set<Object> kinds = blamed.stream().map(kin).collect(Collectors.toSet());
+    return all.calls().stream()
+        .filter(it -> kinds.contains(kin.apply(it)))
+        .collect(Collectors.toSet());
   }
 }

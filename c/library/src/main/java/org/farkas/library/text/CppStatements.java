@@ -130,7 +130,15 @@ public final class CppStatements {
     } else if (form.matches("\\$0[(\\[].*") && arguments.getFirst().startsWith("*")) {
       arguments.set(0, "(" + arguments.getFirst() + ")");
     }
-    return CppThunks.filled(form, arguments);
+    // A container with a list of numbers needs no second container as its argument.
+    boolean isList =
+        operation.setsUp()
+            && form.equals("($0)")
+            && call.parameters().getFirst().passing() == Passing.ELEMENTS
+            && arguments.getFirst().startsWith(call.result().spelling() + "{");
+    return isList
+        ? arguments.getFirst().substring(call.result().spelling().length())
+        : CppThunks.filled(form, arguments);
   }
 
   private String argument(ApiParameter parameter, ScenarioValue value, Call call) {

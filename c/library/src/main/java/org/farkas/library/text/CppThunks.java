@@ -159,7 +159,9 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
             ? type + "(*" + pointer + ")"
             : type.equals("std::string_view")
                 ? type + data
-                : "farkas_temporary<%s>%s.get()".formatted(type, data);
+                : type.startsWith("std::initializer_list<")
+                    ? "farkas_list" + data
+                    : "farkas_temporary<%s>%s.get()".formatted(type, data);
       }
       case PLAIN ->
           "((%s)%s.%s)"

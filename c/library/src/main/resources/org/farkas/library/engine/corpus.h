@@ -1,7 +1,7 @@
 /* The corpus holds the cheapest scenario for each feature. */
 #include <time.h>
 
-enum { WORK_PER_MILLI = 40000, WORK_PER_PICK = 120000, FAILURE_COST = 2000, ODDITY_COST = 300 };
+enum { WORK_PER_MILLI = 40000, WORK_PER_PICK = 120000, FAILURE_COST = 2000, ODDITY_COST = 300, GOALS_PER_TEST = 4 };
 
 static struct entry **holders;  /* by feature */
 static unsigned *refusals;      /* by feature: how often its scenarios leaked or were unstable */
@@ -326,11 +326,20 @@ static void try_seeds(void) {
   }
 }
 
+/* The time for all phases that the trial of so many tests leaves. */
+static long usable_millis(long tests) { return MAX(settings.deadline_millis - tests * settings.millis_per_test, settings.deadline_millis / 3); }
+
+/* A phase's part of that time, if the phases do not fit. */
+static long shortened(long millis, long tests) {
+  long all = settings.search_millis + settings.polish_millis + settings.strengthen_millis;
+  return millis * MIN(usable_millis(tests), all) / all;
+}
+
 /* It has stalled when the last part of its time has added less than one goal in 200. */
 static int has_ended(void) {
   long now = now_millis();
   if (shared->reached > shared->reached_at_gain + shared->reached_at_gain / 200) shared->last_gain = now, shared->reached_at_gain = shared->reached;
-  return now >= settings.search_millis || now - shared->last_gain > settings.patience_millis + shared->last_gain / 3;
+  return now >= shortened(settings.search_millis, shared->reached / GOALS_PER_TEST) || now - shared->last_gain > settings.patience_millis + shared->last_gain / 3;
 }
 
 static void search(void) {

@@ -68,7 +68,7 @@ int main(void) {
   int restarts = on_all_workers(search), slots = 0;
   long searched = now_millis();
   choose_tests();
-  polish_end = searched + settings.polish_millis;
+  polish_end = searched + shortened(settings.polish_millis, test_count);
   restarts += on_all_workers(polish);
   strengthen_start = now_millis();
   if (mutant_count) restarts += on_all_workers(strengthen);

@@ -58,7 +58,7 @@ struct step {
 };
 
 struct operation {
-  int purpose, wanted, count;
+  int purpose, wanted, sets_up, count;
   struct parameter parameters[MAX_PARAMETERS + 1];
   int use_count, *uses; /* among the example steps */
   /* Learnt from runs. */
@@ -104,7 +104,9 @@ static struct shared {
   struct { void *place; int cost; struct entry *entry; } faults[MAX_FAULTS];
 } *const shared = (void *)ARENA;
 
-static struct { long seed, workers, counted, search_millis, patience_millis, polish_millis, strengthen_millis; } settings;
+static struct {
+  long seed, workers, counted, search_millis, patience_millis, polish_millis, strengthen_millis, deadline_millis, millis_per_test;
+} settings;
 static int slot_count, goal_count, type_count, operation_count, word_count, sample_count, example_count, seed_count, mutant_count;
 static struct type *types;
 static struct operation *operations;

@@ -15,6 +15,11 @@ static int victims[MAX_VICTIMS], victim_count, victim_step;
 static int persistence = 8;
 static long strengthen_start;
 
+static long strengthen_millis(void) {
+  long left = usable_millis(test_count + shared->killer_count) - strengthen_start;
+  return MIN(settings.strengthen_millis, MAX(left, settings.strengthen_millis / 8));
+}
+
 static int run_mutant(const struct scenario *scenario, int number) {
   static struct scenario same;
   copy(&same, scenario);
@@ -185,9 +190,9 @@ static void challenge_tests(void) {
   static struct scenario scenario;
   for (int next; (next = NEXT(shared->next_challenger)) < test_count;) {
     long spent = now_millis() - strengthen_start;
-    if (spent > settings.strengthen_millis) return;
+    if (spent > strengthen_millis()) return;
     /* The tests have half of the time. */
-    persistence = 2 * spent * test_count > settings.strengthen_millis * (next + 8) ? MAX(persistence / 2, 1) : MIN(persistence + 1, 64);
+    persistence = 2 * spent * test_count > strengthen_millis() * (next + 8) ? MAX(persistence / 2, 1) : MIN(persistence + 1, 64);
     if (!tests[next].polished) continue;
     unpack(&scenario, tests[next].polished);
     if (is_stable(&scenario)) challenge(&scenario, tests[next].polished);
@@ -202,7 +207,7 @@ static void strengthen(void) {
   for (persistence = 6; getppid() == parent && shared->entry_count && shared->killer_count < test_count / 2 + 60;) {
     long now = now_millis();
     struct mutant *survivor = pick_survivor();
-    if (!survivor || now - strengthen_start >= settings.strengthen_millis || now - shared->last_gain > settings.strengthen_millis / 4) return;
+    if (!survivor || now - strengthen_start >= strengthen_millis() || now - shared->last_gain > settings.strengthen_millis / 4) return;
     survivor->turns++;
     vary(survivor->witness);
     for (int i = 0; i < TRIES_PER_WITNESS / 2; i++) {

@@ -258,7 +258,7 @@ static void run_step(struct step *step) {
   if (!failed) measure_outputs(step, objects + old_objects);
   if (!failed) farkas_note(step->operation << 8 | (RESULT + (result.number != 0 && same)));
   if (observing) {
-    for (int i = 0; i < object_count; i++) observe_object(&objects[i], step->releases);
+    for (int i = 0; i < object_count; i++) observe_object(&objects[i], step->releases || operation->sets_up);
     const char *calls = farkas_calls();
     if (*calls) observe(step->id, RESULT + 1, WHOLE, CALLS, 0, (byte *)calls, strlen(calls));
   }

@@ -278,7 +278,8 @@ static void polish_test(long work) {
   /* A call that changes nothing needs a check that says so. */
   lacks_checks = observing->count == 0 || observing->all[observing->count - 1].step < key;
   has_effect |= lacks_checks;
-  shrink_limit = unshared_work + work;
+  /* Without a check, the test would be dropped. */
+  shrink_limit = unshared_work + MAX(work, lacks_checks * 4 * WORK_PER_PICK);
   for (int i = 0; i < MAX_OBSERVERS && has_effect && key < body_size(&scenario); i++) {
     observer_score = 0;
     add_observer(&scenario, key);

@@ -30,6 +30,12 @@ template <typename T> struct farkas_temporary {
   T &&get() { return static_cast<T &&>(*object); }
 };
 
+/* Only the compiler can construct a list. It holds its start and its length. */
+template <typename T> std::initializer_list<T> farkas_list(const T *start, long count) {
+  struct { const T *start; long count; } parts = {start, count};
+  return __builtin_bit_cast(std::initializer_list<T>, parts);
+}
+
 /* An ambiguous base gives no object. */
 template <typename Base, typename T>
 auto farkas_cast(T *object, int) -> typename std::enable_if<std::is_convertible<T *, Base *>::value, Base *>::type { return object; }

@@ -49,11 +49,11 @@ import org.jspecify.annotations.NullMarked;
 /** A C++ library. Its suite links the unchanged sources, and no test of it calls the system. */
 @NullMarked
 final class CppLibrary extends OpenLibrary {
-  /** To compile the tests that one call leads to. */
-  private static final long MILLIS_PER_CALL = 35;
+  /** So many tests take as long to compile as the header of their framework. */
+  private static final long TESTS_PER_FRAMEWORK = 120;
 
-  /** The same for one slot, where few calls lead to much code. */
-  private static final long MILLIS_PER_SLOT = 6;
+  /** For a framework that this run has not compiled. */
+  private static final long FRAMEWORK_MILLIS = 3_500;
 
   private final CppHeaders exposed;
   private final UsageExamples examples;
@@ -61,6 +61,11 @@ final class CppLibrary extends OpenLibrary {
   private final LibraryProgram program;
   private final LinkedCppSuite suite;
   private final List<String> plainObjects;
+  private final Optional<MeasuredSource> measuredHeaders;
+  private final long frameworkMillis;
+
+  /** A framework, and how long its header takes to compile. */
+  private record Framework(Optional<TestFramework> kind, long millis) {}
 
   /**
    * Reads the headers, and compiles their thunks. Meanwhile, other processors compile the sources
@@ -79,7 +84,7 @@ final class CppLibrary extends OpenLibrary {
       throws IOException {
     super(unit, own, context);
     try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
-        Background<Optional<TestFramework>> framework =
+        Background<Framework> framework =
             Background.start("framework", () -> framework(storedFramework));
         PlainObjects plain =
             compile(build(unit + ".cpp", List.of(), List.of()), plainSources(), beside.path())) {
@@ -99,6 +104,7 @@ final class CppLibrary extends OpenLibrary {
                   .collect(Collectors.toSet()),
               declared.constants().keySet());
       texts.callers().forEach(examples::read);
+      this.measuredHeaders = readHeaders();
       this.thunks =
           ThunkObject.compile(
               declared.without(restricted(declared)), examples, headers(), context.newFolder());
@@ -113,9 +119,10 @@ final class CppLibrary extends OpenLibrary {
       this.suite =
           new LinkedCppSuite(
               unit,
-              framework.result(),
+              framework.result().kind(),
               exposed.preamble(context.tests()::relativize),
               program.undefined(ofSources, linkFlags(), toolchain));
+      this.frameworkMillis = framework.result().millis();
       DebugLog.log(
           "%s has %d operations from %d headers; it calls %s",
           unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
@@ -123,24 +130,33 @@ final class CppLibrary extends OpenLibrary {
     }
   }
 
-  /** The public headers with the marks of their decisions. */
-  private ThunkObject.Headers headers() throws IOException {
-    String includes = exposed.preamble(it -> it);
-    int firstSlot = super.marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
+  private Optional<MeasuredSource> readHeaders() throws IOException {
+    boolean mutates = context.options().writesSuites() && options.work().strengthen();
     return MeasuredSource.read(
-            new MeasuredSource.Request(
-                Files.writeString(context.newFolder().resolve("headers.cpp"), includes),
-                Language.CPP,
-                forTests(LibraryFile.checkedFlags(own.getFirst().source(), context)),
-                options.criterion().onRequest(),
-                context.sources().measured(),
-                false),
-            context.newFolder())
+        new MeasuredSource.Request(
+            Files.writeString(
+                context.newFolder().resolve("headers.cpp"), exposed.preamble(it -> it)),
+            Language.CPP,
+            forTests(LibraryFile.checkedFlags(own.getFirst().source(), context)),
+            options.criterion().onRequest(),
+            context.sources().measured(),
+            false,
+            mutates ? MeasuredSource.Mutated.ALL : MeasuredSource.Mutated.NOTHING),
+        context.newFolder());
+  }
+
+  /** The public headers with the marks of their decisions. */
+  private ThunkObject.Headers headers() {
+    int firstSlot = super.marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
+    return measuredHeaders
         .map(
             it ->
                 ThunkObject.Headers.marked(
                     it, new LibraryObject.Marked(it.model(), new HitMarks(it.model()), firstSlot)))
-        .orElseGet(() -> new ThunkObject.Headers(includes, flagsOfCalls(), Optional.empty()));
+        .orElseGet(
+            () ->
+                new ThunkObject.Headers(
+                    exposed.preamble(it -> it), flagsOfCalls(), Optional.empty()));
   }
 
   private static CppInterface withFixtures(
@@ -174,19 +190,22 @@ final class CppLibrary extends OpenLibrary {
   }
 
   /** GoogleTest is the default where it is installed. */
-  private Optional<TestFramework> framework(Optional<String> stored) {
+  private Framework framework(Optional<String> stored) {
     if (options.format().filter(CatchStyle.class::isInstance).isPresent()) {
-      return options.format().map(TestFramework.class::cast);
+      return new Framework(options.format().map(TestFramework.class::cast), FRAMEWORK_MILLIS);
     } else if (options.format().filter(PlainCpp.class::isInstance).isPresent()) {
-      return Optional.empty();
+      return new Framework(Optional.empty(), 0);
+    } else if (stored.isPresent() && options.format().isEmpty()) {
+      return new Framework(TestFramework.named(stored.get()), FRAMEWORK_MILLIS);
     }
-    return stored.isPresent() && options.format().isEmpty()
-        ? TestFramework.named(stored.get())
-        : TestFramework.named("googletest")
+    long startMillis = context.whole().nowMillis();
+    Optional<TestFramework> installed =
+        TestFramework.named("googletest")
             .filter(
                 it ->
                     FrameworkLibrary.find(it, List.of(), context.tests(), context.scratch())
                         .isPresent());
+    return new Framework(installed, context.whole().nowMillis() - startMillis);
   }
 
   /** Frameworks and the supporting code need C++14. */
@@ -204,12 +223,25 @@ final class CppLibrary extends OpenLibrary {
     return suiteFlags(own.getFirst()).stream().filter("-fopenmp"::equals).toList();
   }
 
-  /** About how long the trial of a new suite takes, from the time for the thunks. */
-  long trialMillis() {
-    return 2 * thunks.object().millis()
-        + Math.max(
-            MILLIS_PER_CALL * api().operations().size(),
-            MILLIS_PER_SLOT * marks().mapToInt(it -> it.marks().slots()).sum());
+  /** The suite and the findings each compile the headers. A test takes at least a thunk's time. */
+  @Override
+  Optional<TrialCosts> trialCosts() {
+    long perThunk = headerMillis() / Math.max(1, api().operations().size());
+    return Optional.of(
+            new TrialCosts(
+                frameworkMillis + 2 * headerMillis(),
+                Math.max(perThunk, frameworkMillis / TESTS_PER_FRAMEWORK)))
+        .filter(_ -> context.hasDeadline());
+  }
+
+  @Override
+  long headerMillis() {
+    return thunks.object().millis();
+  }
+
+  @Override
+  Optional<Mutable> mutableHeaders() {
+    return measuredHeaders.map(it -> new Mutable(thunks.object(), it, thunks.text()));
   }
 
   @Override

@@ -38,8 +38,8 @@ public final class Libraries {
   /** The share of a total budget for building and searching. */
   private static final double SHARE = 0.4;
 
-  /** In C++, the compilers take longer, and the searches of single functions add less. */
-  private static final double CPP_SHARE = 0.88;
+  /** In C++, the searches of single functions add little, so they get only what a stall leaves. */
+  private static final double CPP_SHARE = 0.97;
 
   private static final long DEFAULT_MILLIS = 60_000;
   private static final long LEAST_COMPILE_MILLIS = 20_000;
@@ -169,7 +169,7 @@ public final class Libraries {
     }
     context.user().status("library", "testing through the public interface");
     Optional<Budget> compiling =
-        hurries() && unjudged.isEmpty()
+        context.hasDeadline() && unjudged.isEmpty()
             ? Optional.of(
                 context
                     .whole()
@@ -269,20 +269,17 @@ public final class Libraries {
   }
 
   /** In C++, the builds before a search and its trial would overrun a total budget. */
-  private long searchMillis(OpenLibrary library, long millis, Budget share) {
-    return library instanceof CppLibrary it && hurries()
-        ? Math.max(millis / 8, share.remainingMillis() - it.trialMillis())
-        : millis;
+  private static long searchMillis(OpenLibrary library, long millis, Budget share) {
+    return library
+        .trialCosts()
+        .map(it -> Math.max(millis / 8, share.remainingMillis() - it.fixedMillis()))
+        .orElse(millis);
   }
 
   private List<LibraryOptions.Fixture> fixturesIn(Language language) {
     return wishes.fixtures().stream()
         .filter(it -> it.file().toString().endsWith(".c") == (language == Language.C))
         .toList();
-  }
-
-  private boolean hurries() {
-    return context.options().totalMillis().isPresent() && !context.options().deterministic();
   }
 
   /** A single file needs a second suite only if its callers pass objects or callbacks. */

@@ -64,6 +64,11 @@ public record LibraryContext(
     return options.deterministic() ? whole.ofWork(millis) : whole.slice(millis);
   }
 
+  /** Whether there is a total budget in real time. */
+  boolean hasDeadline() {
+    return options.totalMillis().isPresent() && !options.deterministic();
+  }
+
   Path scratch() {
     return folder.path();
   }

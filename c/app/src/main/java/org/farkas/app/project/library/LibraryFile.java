@@ -119,7 +119,9 @@ record LibraryFile(
                   options.criterion().onRequest(),
                   context.sources().measured(),
                   searches && language == Language.C,
-                  searches && options.work().strengthen()),
+                  searches && options.work().strengthen()
+                      ? MeasuredSource.Mutated.OWN_FUNCTIONS
+                      : MeasuredSource.Mutated.NOTHING),
               context.newFolder());
     }
     if (batch.size() == 1 || text.filter(it -> !FileBatches.mixesFunctions(it)).isPresent()) {

@@ -5,19 +5,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.app.project.library.OpenLibrary.Mutable;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
-import org.farkas.frontend.clang.MeasuredSource;
-import org.farkas.frontend.clang.mutants.Change;
+import org.farkas.job.project.ProjectOptions;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.source.language.Language;
@@ -27,6 +30,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class LibraryMutants {
   private static final long LEAST_COMPILE_MILLIS = 5_000;
+
+  /** Headers are worth a second compilation if they add this share to the mutants of the files. */
+  private static final double LEAST_HEADER_SHARE = 0.1;
 
   /** A function is weakly tested if this many of its mutants survive, and a quarter of them. */
   private static final int MANY_SURVIVORS = 3;
@@ -54,53 +60,71 @@ final class LibraryMutants {
       throws IOException {
     LibraryMutants mutants = new LibraryMutants(searchMillis);
     LibraryContext context = library.context;
+    long allowed = Math.max(LEAST_COMPILE_MILLIS, searchMillis / 3);
+    List<Mutable> parts = affordable(library, allowed);
     List<Integer> starts = new ArrayList<>(List.of(0));
-    for (LibraryFile each : library.files) {
+    for (Mutable each : parts) {
       UnaryOperator<String> names =
           each.compiled().marked().map(LibraryObject.Marked::qualifiedNames).orElse(it -> it);
-      for (Change change : each.measured().map(MeasuredSource::mutants).orElse(List.of())) {
-        mutants.owners.add(names.apply(change.mutant().function()));
-      }
+      each.source()
+          .mutants()
+          .forEach(it -> mutants.owners.add(names.apply(it.mutant().function())));
       starts.add(mutants.owners.size());
     }
-    // A compilation that is stopped gains nothing.
-    long allowed = Math.max(LEAST_COMPILE_MILLIS, searchMillis / 3);
-    long expected =
-        library.files.stream().mapToLong(it -> it.compiled().millis()).sum()
-            / context.options().cores();
-    if (library.language == Language.CPP
-        && !context.options().deterministic()
-        && 2 * expected > allowed) {
-      return mutants;
-    }
     Budget time = context.options().deterministic() ? context.whole() : context.time(allowed);
-    List<Path> objects =
+    List<Optional<Path>> compiled =
         context.map(
-            IntStream.range(0, library.files.size()).boxed().toList(),
+            IntStream.range(0, parts.size()).boxed().toList(),
             i ->
-                mutants
-                    .compile(library, i, starts.get(i), starts.get(i + 1), functions, time)
-                    .orElse(library.files.get(i).compiled().object()));
-    if (!mutants.wanted.isEmpty()) {
+                mutants.compile(parts.get(i), starts.get(i), functions, time, context.newFolder()));
+    SequencedMap<Path, Path> objects = new LinkedHashMap<>();
+    for (int i = 0; i < parts.size(); i++) {
+      Path plain = parts.get(i).compiled().object();
+      compiled.get(i).ifPresent(it -> objects.put(plain, it));
+    }
+    if (!objects.isEmpty()) {
       library.program().addMutants(objects);
     }
     return mutants;
   }
 
+  /**
+   * What can be compiled in time, with the headers first. A compilation that stops gains nothing.
+   */
+  private static List<Mutable> affordable(OpenLibrary library, long allowedMillis) {
+    List<Mutable> files =
+        library.files.stream()
+            .flatMap(it -> it.measured().map(text -> new Mutable(it.compiled(), text, "")).stream())
+            .toList();
+    int ofFiles = files.stream().mapToInt(it -> it.source().mutants().size()).sum();
+    Stream<Mutable> headers =
+        library.mutableHeaders().stream()
+            .filter(it -> it.source().mutants().size() > LEAST_HEADER_SHARE * ofFiles);
+    ProjectOptions options = library.context.options();
+    return Stream.of(Stream.concat(headers, files.stream()).toList(), files)
+        .filter(
+            it ->
+                library.language == Language.C
+                    || options.deterministic()
+                    || 2 * it.stream().mapToLong(each -> each.compiled().millis()).sum()
+                        <= allowedMillis * options.cores())
+        .findFirst()
+        .orElse(List.of());
+  }
+
   private Optional<Path> compile(
-      OpenLibrary library, int file, int first, int end, Predicate<String> functions, Budget time)
+      Mutable part, int first, Predicate<String> functions, Budget time, Path scratch)
       throws IOException {
-    int[] own = IntStream.range(first, end).filter(i -> functions.test(owners.get(i))).toArray();
+    int[] own =
+        IntStream.range(first, first + part.source().mutants().size())
+            .filter(i -> functions.test(owners.get(i)))
+            .toArray();
     Optional<Path> object;
     try {
       object =
           own.length == 0
               ? Optional.empty()
-              : LibraryObject.mutated(
-                  library.files.get(file).measured().orElseThrow(),
-                  first,
-                  time,
-                  library.context.newFolder());
+              : LibraryObject.mutated(part.source(), part.rest(), first, time, scratch);
     } catch (DiagnosticException e) {
       DebugLog.log("a file gets no mutants: %s", e.diagnostic().message());
       return Optional.empty();

@@ -93,7 +93,11 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
             millis * 5 / 6,
             Math.min(1_500, 20L * wanted.cardinality()) + millis / 5,
             200 + millis / 6,
-            300 + forMutants),
+            300 + forMutants,
+            library
+                .trialCosts()
+                .map(it -> new LibrarySearch.Deadline(mostMillis, it.millisPerTest()))
+                .orElse(LibrarySearch.Deadline.NONE)),
         slots(),
         wanted,
         mutants,
@@ -121,7 +125,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
   /** Without time for a search, the engine prints what each seed shows. */
   LibrarySearch.Request replay(List<Scenario> scenarios) {
     return new LibrarySearch.Request(
-        new LibrarySearch.Limits(0, 1, true, 0, 0, 0, 0),
+        new LibrarySearch.Limits(0, 1, true, 0, 0, 0, 0, LibrarySearch.Deadline.NONE),
         slots(),
         new BitSet(),
         new BitSet(),

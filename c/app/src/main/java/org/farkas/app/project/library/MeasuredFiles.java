@@ -16,9 +16,12 @@ public final class MeasuredFiles {
   private final List<DecisionModel> all = new ArrayList<>();
   private final Map<Path, DecisionModel> byFile = new HashMap<>();
 
+  private final Map<Path, Long> headerMillis = new HashMap<>();
+
   void add(OpenLibrary library) {
     library.marks().forEach(it -> all.add(it.model()));
     for (LibraryFile each : library.own) {
+      each.sources().forEach(it -> headerMillis.put(it.file(), library.headerMillis()));
       // The targets of a host are those of headers, which are reported under their own names.
       each.measured()
           .filter(_ -> !HeaderHosts.isHost(each.source().file()))
@@ -28,6 +31,11 @@ public final class MeasuredFiles {
 
   public List<DecisionModel> all() {
     return all;
+  }
+
+  /** How long the public headers of a file's C++ library took to compile; else 0. */
+  public long headerMillis(Path file) {
+    return headerMillis.getOrDefault(file, 0L);
   }
 
   /** One that has the functions of a source file, which is named from the root. */

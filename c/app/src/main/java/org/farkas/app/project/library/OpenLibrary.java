@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.FlagPaths;
@@ -84,6 +85,31 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
 
   /** The objects of its files for the plain build of a suite, in their order. */
   abstract List<String> plainObjects(Draft suite);
+
+  /** How long the trial of a new suite and of its findings will take. */
+  record TrialCosts(long fixedMillis, long millisPerTest) {}
+
+  /** Present if the search must leave time for the trial. */
+  Optional<TrialCosts> trialCosts() {
+    return Optional.empty();
+  }
+
+  /** How long the public headers took to compile with their calls; 0 in C. */
+  long headerMillis() {
+    return 0;
+  }
+
+  /**
+   * An object that the search can link again with mutants.
+   *
+   * @param rest the code that follows the text of its source
+   */
+  record Mutable(LibraryObject compiled, MeasuredSource source, String rest) {}
+
+  /** Its public headers, if it has their functions in an object. */
+  Optional<Mutable> mutableHeaders() {
+    return Optional.empty();
+  }
 
   /** Starts to compile sources, in a folder beside the tests. */
   final PlainObjects compile(SuiteBuild build, List<PlainObjects.Source> sources, Path folder) {

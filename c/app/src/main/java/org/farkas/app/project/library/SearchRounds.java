@@ -47,9 +47,9 @@ record SearchRounds(
       throws IOException {
     Budget time = library.context.time(millis);
     LibraryMutants mutants = LibraryMutants.build(library, needsTest, millis);
-    // The time for the mutants' build is a part of the search's.
-    long left = Math.max(millis / 2, time.remainingMillis());
     Path engine = library.engine();
+    // The time for these builds is a part of the search's.
+    long left = Math.max(millis / 2, time.remainingMillis());
     LibrarySearch.Result found =
         LibrarySearch.run(
             engine,

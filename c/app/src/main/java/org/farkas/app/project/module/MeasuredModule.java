@@ -16,6 +16,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.VerdictExplanation;
 import org.farkas.job.Version;
 import org.farkas.model.DecisionModel;
@@ -44,6 +45,10 @@ public record MeasuredModule(
     Path file, DecisionModel model, List<SourceFunction> functions, ModuleOptions options) {
   /** In place of the hash of a module's settings. No later run reuses such a result. */
   public static final String SETTINGS = "measured";
+
+  private static final OpenReason ONLY_LIBRARY_SEARCH =
+      new OpenReason.OutOfBudget(
+          "the library search did not reach it, and no time was left to search its function alone");
 
   private Set<String> names() {
     return functions.stream().map(SourceFunction::name).collect(Collectors.toSet());
@@ -110,7 +115,11 @@ public record MeasuredModule(
 
   private Report report(OpenReason reason, ProjectLayout layout) {
     Ledger gap = gap();
-    gap.targets().forEach(it -> gap.markOpen(it, reason, SourceSpan.UNKNOWN));
+    Set<String> searched = options.library().orElseThrow().coverage().of(model).functions(model);
+    for (Target each : gap.targets()) {
+      boolean lacksTime = reason instanceof OpenReason.NoTime && searched.contains(each.function());
+      gap.markOpen(each, lacksTime ? ONLY_LIBRARY_SEARCH : reason, SourceSpan.UNKNOWN);
+    }
     Ledger ledger = gap.withExistingTests();
     GenerateOptions general = options.general();
     Map<String, String> shown = new TreeMap<>();

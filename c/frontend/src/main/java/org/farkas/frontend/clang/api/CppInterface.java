@@ -75,8 +75,10 @@ public record CppInterface(
   public enum Kind {
     /** A function that the library defines. */
     FUNCTION,
-    /** A virtual function, a member variable, a fake, or the standard library. */
+    /** A virtual function, a fake, or a getter of a member variable or of a standard type. */
     HELPER,
+    /** Gives a member variable or a standard object a value of the test, which needs no check. */
+    SET_UP,
     FIXTURE,
     RELEASE
   }
@@ -103,6 +105,15 @@ public record CppInterface(
 
     static Call helper(String name, String form, Value result, Value... parameters) {
       return new Call(name, Kind.HELPER, form, List.of(parameters), result, true, false);
+    }
+
+    static Call setUp(String name, String form, Value result, Value... parameters) {
+      return new Call(name, Kind.SET_UP, form, List.of(parameters), result, true, false);
+    }
+
+    /** Whether it is a {@code new} expression, whose result is never null. */
+    public boolean allocates() {
+      return form.startsWith("new ");
     }
 
     public boolean isMethod() {

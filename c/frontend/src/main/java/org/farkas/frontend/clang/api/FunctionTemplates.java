@@ -6,12 +6,12 @@ import static org.bytedeco.llvm.global.clang.CXCursor_TemplateTypeParameter;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_getTemplateCursorKind;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
@@ -22,31 +22,20 @@ import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Chooses instances of a function template: those that the project's tests and examples name, or
- * else those for a number and a string, or for the durations of a point in time.
+ * Chooses instances of a function template: those that the project's tests and examples name, and
+ * those for numbers and for text. An iterator is a pointer, and a point in time gets a duration.
  */
 @NullMarked
 record FunctionTemplates(CallReader calls, TemplateProbes probes) {
-  private static final List<String> USUAL = List.of("int", "std::string");
-  private static final String FIRST_PARAMETER = "type-parameter-\\d+-0";
-  private static final Pattern TIME_POINT =
-      Pattern.compile("time_point<[^<>]*, " + FIRST_PARAMETER + ">");
-  private static final List<String> DURATIONS =
-      List.of("std::chrono::seconds", "std::chrono::nanoseconds");
+  private static final int MAX_INSTANCES = 8;
+  private static final Pattern PARAMETER = Pattern.compile("type-parameter-\\d+-(\\d+)");
+  private static final Pattern OUTER_COMMA = Pattern.compile(",(?![^<>]*>)");
+  private static final Pattern ITERATOR = Pattern.compile("\\w*It\\d?|\\w*[iI]ter(at\\w*|_?\\w?)");
 
   List<CXCursor> instances(CXCursor template, Optional<CXType> owner) {
-    String name = Cursors.name(template);
-    List<AstNode> own =
-        new AstNode(calls.unit(), template, null, 0)
-            .children().stream()
-                .filter(
-                    it ->
-                        it.kind() == CXCursor_TemplateTypeParameter
-                            || it.kind() == CXCursor_NonTypeTemplateParameter)
-                .toList();
+    boolean constructs = ClassReader.constructs(template);
     if (!CallReader.isUsable(template)
-        || ClassReader.constructs(template)
-        || !name.matches("\\w+|operator\\W+")) {
+        || !(constructs || Cursors.name(template).matches("\\w+|operator\\W+"))) {
       return List.of();
     }
     List<String> types =
@@ -56,42 +45,103 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
                 it ->
                     CppNames.of(it.type()).replaceAll("(?<![\\w:])time_point<", "std::chrono::$0"))
             .toList();
-    boolean isDeduced = types.stream().anyMatch(it -> it.contains("-parameter-"));
-    List<String> arguments = new ArrayList<>(probes.usedArguments(name));
-    if (own.size() == 1 && (isDeduced || arguments.isEmpty())) {
-      arguments.addAll(types.stream().anyMatch(TIME_POINT.asPredicate()) ? DURATIONS : USUAL);
-    }
-    String callee =
-        clang_getTemplateCursorKind(template) == CXCursor_FunctionDecl
-            ? "::" + CppNames.qualified(template)
-            : "std::declval<%s%s &>().%s"
-                .formatted(
-                    clang_CXXMethod_isConst(template) != 0 ? "const " : "",
-                    owner.map(CppNames::unqualified).orElse(""),
-                    name);
-    return arguments.stream()
-        .distinct()
-        .flatMap(
-            each -> {
-              String list =
-                  types.stream()
-                      .map(it -> it.replaceAll(FIRST_PARAMETER, Matcher.quoteReplacement(each)))
-                      .map("std::declval<%s>()"::formatted)
-                      .collect(Collectors.joining(", "));
-              // An operator's template arguments cannot be written.
-              return list.contains("-parameter-") || list.contains("...")
-                  ? Stream.empty()
-                  : probes
-                      .callee(
-                          "%s%s(%s)"
-                              .formatted(
-                                  callee,
-                                  name.startsWith("operator") ? "" : "<" + each + ">",
-                                  list),
-                          name)
-                      .stream();
-            })
-        .filter(it -> !CppTypes.isDependent(CppTypes.of(it)))
+    List<List<String>> used =
+        constructs
+            ? List.of()
+            : probes.usedArguments(Cursors.name(template)).stream()
+                .map(it -> OUTER_COMMA.splitAsStream(it).toList())
+                .toList();
+    int deduced =
+        PARAMETER
+            .matcher(String.join(" ", types))
+            .results()
+            .mapToInt(it -> Integer.parseInt(it.group(1)) + 1)
+            .max()
+            .orElse(0);
+    List<List<String>> usual =
+        deduced == 0 && !used.isEmpty() ? List.of() : usual(template, Math.max(1, deduced), types);
+    return Stream.concat(
+            used.stream().flatMap(it -> probe(template, owner, types, it)).limit(MAX_INSTANCES),
+            usual.stream().flatMap(it -> probe(template, owner, types, it)))
         .toList();
+  }
+
+  /** Two lists of arguments for the first parameters. The others must have defaults. */
+  private List<List<String>> usual(CXCursor template, int count, List<String> types) {
+    List<AstNode> own =
+        new AstNode(calls.unit(), template, null, 0)
+            .children().stream()
+                .filter(
+                    it ->
+                        it.kind() == CXCursor_TemplateTypeParameter
+                            || it.kind() == CXCursor_NonTypeTemplateParameter)
+                .limit(count)
+                .toList();
+    return IntStream.range(0, 2)
+        .mapToObj(
+            choice ->
+                IntStream.range(0, own.size())
+                    .mapToObj(i -> choices(own.get(i), i, types).get(choice))
+                    .toList())
+        .toList();
+  }
+
+  private static List<String> choices(AstNode parameter, int index, List<String> types) {
+    Pattern timePoint = Pattern.compile("time_point<[^<>]*, type-parameter-\\d+-" + index + ">");
+    if (parameter.kind() == CXCursor_NonTypeTemplateParameter) {
+      return List.of("0", "1");
+    } else if (types.stream().anyMatch(timePoint.asPredicate())) {
+      return List.of("std::chrono::seconds", "std::chrono::nanoseconds");
+    } else if (ITERATOR.matcher(parameter.spelling()).matches()) {
+      String qualifier = parameter.spelling().matches("(?i)_*out.*") ? "" : "const ";
+      // The parameter's own qualifiers must apply to the pointer.
+      return Stream.of("int", "char")
+          .map(it -> "std::add_pointer<%s%s>::type".formatted(qualifier, it))
+          .toList();
+    }
+    return List.of("int", "std::string");
+  }
+
+  private Stream<CXCursor> probe(
+      CXCursor template, Optional<CXType> owner, List<String> types, List<String> arguments) {
+    String list =
+        PARAMETER
+            .matcher(
+                types.stream()
+                    .map("std::declval<%s>()"::formatted)
+                    .collect(Collectors.joining(", ")))
+            .replaceAll(
+                it -> {
+                  int index = Integer.parseInt(it.group(1));
+                  return Matcher.quoteReplacement(
+                      index < arguments.size() ? arguments.get(index) : it.group());
+                });
+    if (list.contains("-parameter-") || list.contains("...")) {
+      return Stream.empty();
+    }
+    boolean constructs = ClassReader.constructs(template);
+    String name = Cursors.name(template);
+    // The template arguments of a constructor or an operator cannot be written.
+    String callee =
+        constructs
+            ? owner.map(CppNames::unqualified).orElse("")
+            : callee(template, owner)
+                + (name.startsWith("operator") ? "" : "<" + String.join(",", arguments) + ">");
+    return probes
+        .callee(
+            "%s(%s)".formatted(callee, list),
+            it -> constructs ? ClassReader.constructs(it) : Cursors.name(it).equals(name))
+        .stream()
+        .filter(it -> !CppTypes.isDependent(CppTypes.of(it)));
+  }
+
+  private static String callee(CXCursor template, Optional<CXType> owner) {
+    return clang_getTemplateCursorKind(template) == CXCursor_FunctionDecl
+        ? "::" + CppNames.qualified(template)
+        : "std::declval<%s%s &>().%s"
+            .formatted(
+                clang_CXXMethod_isConst(template) != 0 ? "const " : "",
+                owner.map(CppNames::unqualified).orElse(""),
+                Cursors.name(template));
   }
 }

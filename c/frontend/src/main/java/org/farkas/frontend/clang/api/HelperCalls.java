@@ -51,7 +51,7 @@ record HelperCalls(
           .ifPresent(
               it ->
                   calls.add(
-                      Call.helper(
+                      Call.setUp(
                           name,
                           form + " = $1",
                           Value.NOTHING,

@@ -3,7 +3,6 @@ package org.farkas.frontend.clang.api;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplatePartialSpecialization;
-import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
@@ -63,6 +62,7 @@ public final class InterfaceReader {
   private static final int MAX_READINGS = 4;
 
   private static final int MAX_CLASSES = 400;
+  private static final int MAX_INSTANCES = 4;
   private static final String INTERNAL = "(?i)_*(details?|internals?|impl|priv(ate)?|std)_*|";
   private static final List<String> STANDARD_EXCEPTIONS =
       Stream.of(
@@ -274,8 +274,9 @@ public final class InterfaceReader {
     }
     String name = "::" + CppNames.qualified(template.cursor());
     List<CXType> used =
-        Stream.concat(probes.usedArguments(template.spelling()).stream(), Stream.of(""))
+        Stream.concat(Stream.of(""), probes.usedArguments(template.spelling()).stream())
             .flatMap(it -> probes.type(name + "<" + it + ">").stream())
+            .limit(MAX_INSTANCES)
             .toList();
     // A template without methods is a trait, for which numbers may be no valid arguments.
     List<CXType> usual =
@@ -328,7 +329,7 @@ public final class InterfaceReader {
             ""));
     boolean constructs = isConstructible(type) && !members.isAbstract(type);
     for (CXCursor each : all) {
-      boolean isConstructor = each.kind() == CXCursor_Constructor;
+      boolean isConstructor = ClassReader.constructs(each);
       if (each.kind() != CXCursor_Destructor && (constructs || !isConstructor)) {
         add(
             each,

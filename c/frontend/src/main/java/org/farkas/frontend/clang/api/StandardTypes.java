@@ -88,7 +88,7 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
 
   private void construct(String type, String form, List<Value> parameters) {
     calls.add(
-        Call.helper(
+        Call.setUp(
             type.replaceFirst("<.*", "").replaceFirst(".*\\(.*", "callback"),
             form,
             values.object("", type, Passing.CONSTRUCTION, false),
@@ -98,9 +98,12 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
   private void method(String type, String name, String form, Value result, List<Value> arguments) {
     List<Value> all = new ArrayList<>(arguments);
     all.addFirst(values.object(Call.RECEIVER, type, Passing.REFERENCE, arguments.isEmpty()));
+    String qualified = type.replaceFirst("<.*", "") + "::" + name;
+    Value[] parameters = all.toArray(Value[]::new);
     calls.add(
-        Call.helper(
-            type.replaceFirst("<.*", "") + "::" + name, form, result, all.toArray(Value[]::new)));
+        arguments.isEmpty()
+            ? Call.helper(qualified, form, result, parameters)
+            : Call.setUp(qualified, form, result, parameters));
   }
 
   /** Reads a part of a constant object. */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class TemplateProbes {
   static final String NAMESPACE = "farkas_probes";
-  private static final int MAX_USES = 4;
+  private static final int MAX_USES = 12;
   private static final Pattern USE =
       Pattern.compile("\\b(\\w++)\\s*+<((?:[\\w\\s:,*]|<[\\w\\s:,*]*+>){0,80}+)>");
 
@@ -55,7 +56,7 @@ final class TemplateProbes {
                     .merge(it.group(2).strip().replaceAll("\\s+", " "), 1, Integer::sum));
   }
 
-  /** The arguments that a template has most often in tests and examples. */
+  /** The arguments that a template has most often in tests and examples. Some may be invalid. */
   List<String> usedArguments(String template) {
     return uses.getOrDefault(template, Map.of()).entrySet().stream()
         .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
@@ -115,13 +116,13 @@ final class TemplateProbes {
         .orElse(List.of());
   }
 
-  /** The function that a call chooses, if it has this name. */
-  Optional<CXCursor> callee(String call, String name) {
+  /** The function that a call chooses, if it is the wanted one. */
+  Optional<CXCursor> callee(String call, Predicate<CXCursor> isWanted) {
     return ask(call, () -> "using % = decltype(" + call + ");").stream()
         .flatMap(Syntax::descendants)
         .filter(it -> it.kind() == CXCursor_CallExpr)
         .map(AstNode::referenced)
-        .filter(it -> Cursors.isFunction(it.kind()) && Cursors.name(it).equals(name))
+        .filter(it -> Cursors.isFunction(it.kind()) && isWanted.test(it))
         .findFirst();
   }
 }

@@ -218,7 +218,8 @@ final class ValueReader {
     if (CppTypes.text(type).isPresent()) {
       return Optional.of(
           new Value(name, pointer(CType.Int.CHAR, true), Passing.STRING, spelled(type)));
-    } else if (!CppTypes.template(type).matches("std::(vector|deque|list|array)")) {
+    } else if (!CppTypes.template(type)
+        .matches("std::(vector|deque|list|array|initializer_list)")) {
       return Optional.empty();
     }
     int count = CppTypes.extent(type).orElse(0);
