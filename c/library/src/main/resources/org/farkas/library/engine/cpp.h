@@ -31,6 +31,10 @@ static void delete_block(void *start, enum allocator allocator) {
   DELETE_AS(name##St11align_val_t, allocator) DELETE_AS(name##mSt11align_val_t, allocator)
 NEW(_Znwm, BY_NEW) NEW(_Znam, BY_NEW_ARRAY) DELETES(_ZdlPv, BY_NEW) DELETES(_ZdaPv, BY_NEW_ARRAY)
 
+/* An array of objects with destructors has their number before it. */
+void __asan_poison_cxx_array_cookie(size_t *count) {}
+size_t __asan_load_cxx_array_cookie(size_t *count) { return check(count, sizeof *count), *count; }
+
 /* Frames that an exception leaves do not clear their red zones. */
 int _Unwind_RaiseException(void *exception) {
   static int (*real)(void *);

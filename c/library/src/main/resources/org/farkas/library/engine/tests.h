@@ -149,7 +149,7 @@ static int rate_observer(const struct scenario *scenario, int key, const struct 
   if (!insert_step(&draft, body, step) || !execute(&draft, FIRST) || draft.count <= body) return 0;
   int score = shown_by(&draft, body, &after);
   if (!is_pure(operation_of(step))) score -= score > 1;
-  if (4 * score + 8 <= to_beat) return 0;
+  if (!after || 4 * score + 8 <= to_beat) return 0;
   for (int at = key; at < body; at++) {
     if (shown_by(&draft, at, &before) && before == after && (at > key || draft.steps[at].operation == step->operation)) return 0;
   }

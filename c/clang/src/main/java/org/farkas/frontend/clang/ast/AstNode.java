@@ -13,6 +13,7 @@ import org.bytedeco.llvm.clang.CXEvalResult;
 import org.bytedeco.llvm.clang.CXSourceLocation;
 import org.bytedeco.llvm.clang.CXSourceRange;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.base.Deadline;
 
 /** A cursor in its tree; children are asked for when they are needed. */
 public final class AstNode {
@@ -65,6 +66,7 @@ public final class AstNode {
   }
 
   public List<AstNode> children() {
+    Deadline.check(); // all readers and planners walk the tree, and may start no process for long
     if (children == null) {
       List<CXCursor> cursors = unit.children(cursor);
       children = new ArrayList<>(cursors.size());

@@ -2,6 +2,7 @@ package org.farkas.frontend.clang.api;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_ExceptionSpecificationKind_None;
 import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
+import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -98,10 +100,24 @@ final class FakeText {
   private static String body(
       String name, CXType function, IntFunction<String> names, String answer, ValueReader values) {
     CXType result = clang_getResultType(function);
-    String record =
-        IntStream.range(0, CppTypes.parameters(function).size())
-            .mapToObj(i -> ", " + names.apply(i))
-            .collect(Collectors.joining("", "farkas_record(\"" + name + "\"", ");"));
+    List<CXType> types = CppTypes.parameters(function);
+    StringBuilder logged = new StringBuilder("farkas_record(\"" + name + "\"");
+    StringBuilder outputs = new StringBuilder();
+    for (int i = 0; i < types.size(); i++) {
+      CXType target = CppTypes.referred(types.get(i));
+      // The caller may pass an uninitialised number, and read it afterwards.
+      if (types.get(i).kind() == CXType_LValueReference
+          && !CTypeReader.constant(target)
+          && values.number(target).isPresent()) {
+        outputs.append(
+            " %s = static_cast<%s>(%s);"
+                .formatted(
+                    names.apply(i), ValueReader.spelled(target), answer.isEmpty() ? "1" : answer));
+      } else {
+        logged.append(", ").append(names.apply(i));
+      }
+    }
+    String record = logged + ");" + outputs;
     if (result.kind() == CXType_Void) {
       return record;
     }

@@ -23,7 +23,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Chooses instances of a function template: those that the project's tests and examples name, and
- * those for numbers and for text. An iterator is a pointer, and a point in time gets a duration.
+ * those for numbers and for text. An iterator is a pointer, a point in time gets a duration, and a
+ * pack gets one argument.
  */
 @NullMarked
 record FunctionTemplates(CallReader calls, TemplateProbes probes) {
@@ -44,6 +45,7 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
             .map(
                 it ->
                     CppNames.of(it.type()).replaceAll("(?<![\\w:])time_point<", "std::chrono::$0"))
+            .map(it -> it.replaceFirst("\\.\\.\\.$", ""))
             .toList();
     List<List<String>> used =
         constructs

@@ -1,5 +1,7 @@
 package org.farkas.frontend.clang.api;
 
+import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
@@ -22,13 +24,15 @@ import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
 
-/** The steps that call no function of the library: members, fakes, new and delete. */
+/** The steps that call no function of the library: members, stores, fakes, new and delete. */
 @NullMarked
 record HelperCalls(
     ValueReader values,
     ClassReader members,
     List<Call> calls,
     Map<String, CppInterface.Type> classes) {
+  private static final int MAX_MEMBERS = 8;
+
   /** The search checks the members that are numbers without a call. */
   void addField(CXType owner, CXCursor field) {
     CXType type = CppTypes.of(field);
@@ -58,6 +62,61 @@ record HelperCalls(
                           values.object(Call.RECEIVER, owner, Passing.REFERENCE, false),
                           it)));
     }
+  }
+
+  /** The members of a small structure of numbers, which braces can set; else none. */
+  private List<Value> numbersOf(CXType type) {
+    if (type.kind() != CXType_Record
+        || Cursors.inSystemHeader(type)
+        || members.declaresConstructor(type)
+        || !members.bases(type).isEmpty()
+        || members.isPolymorphic(type)) {
+      return List.of();
+    }
+    List<CXCursor> fields = members.fields(type);
+    List<Value> numbers =
+        fields.stream()
+            .filter(it -> ValueReader.isOpen(it) && values.number(CppTypes.of(it)).isPresent())
+            .flatMap(it -> values.parameter(Cursors.name(it), CppTypes.of(it)).stream())
+            .toList();
+    return numbers.size() == fields.size() && numbers.size() <= MAX_MEMBERS ? numbers : List.of();
+  }
+
+  /** A point or the like takes one step, instead of one for each member. */
+  void addAggregate(CXType type, String name) {
+    List<Value> numbers = numbersOf(type);
+    if (!numbers.isEmpty()) {
+      calls.add(
+          Call.setUp(
+              name,
+              "{" + StandardTypes.listed(numbers.size()) + "}",
+              values.object("", type, Passing.CONSTRUCTION, false),
+              numbers.toArray(Value[]::new)));
+    }
+  }
+
+  /** Stores a value through the reference that a method returns, as in {@code row[2] = 5}. */
+  void addStore(Call method, CXType result) {
+    CXType target = CppTypes.referred(result);
+    if (result.kind() != CXType_LValueReference
+        || CTypeReader.constant(target)
+        || !method.isMethod()
+        || !method.form().matches("\\$0[.(\\[].*")
+        || method.parameters().getFirst().spelling().equals(ValueReader.spelled(target))
+        || (values.number(target).isEmpty() && numbersOf(target).isEmpty())) {
+      return;
+    }
+    values
+        .parameter("stored", target)
+        .ifPresent(
+            it ->
+                calls.add(
+                    Call.setUp(
+                        method.name(),
+                        method.form() + " = $" + method.parameters().size(),
+                        Value.NOTHING,
+                        Stream.concat(method.parameters().stream(), Stream.of(it))
+                            .toArray(Value[]::new))));
   }
 
   private boolean isKindOf(String type, String base) {

@@ -290,7 +290,10 @@ public final class InterfaceReader {
 
   private void add(CXCursor function, Optional<CXType> owner, List<CXCursor> overloads) {
     if (function.kind() != CXCursor_FunctionTemplate) {
-      calls.addAll(reader.of(function, new CallReader.Place(owner, overloads)));
+      for (Call each : reader.of(function, new CallReader.Place(owner, overloads))) {
+        calls.add(each);
+        helpers.addStore(each, CppTypes.result(function));
+      }
       return;
     }
     for (CXCursor each : new FunctionTemplates(reader, probes).instances(function, owner)) {
@@ -345,7 +348,9 @@ public final class InterfaceReader {
     }
     Value made = values.object("", type, Passing.CONSTRUCTION, false);
     if (constructs && clang_Type_getSizeOf(type) > 0 && !members.declaresConstructor(type)) {
-      calls.add(Call.helper(CppNames.qualified(clang_getTypeDeclaration(type)), "{}", made));
+      String qualified = CppNames.qualified(clang_getTypeDeclaration(type));
+      calls.add(Call.helper(qualified, "{}", made));
+      helpers.addAggregate(type, qualified);
     }
     if (members.bases(type).stream().anyMatch(InterfaceReader::isException)) {
       calls.add(
@@ -355,7 +360,7 @@ public final class InterfaceReader {
               new Value("", ValueReader.text("").type(), Passing.PLAIN, "const char *"),
               values.object(Call.RECEIVER, type, Passing.REFERENCE, true)));
     }
-    unit.fields(type).stream()
+    members.fields(type).stream()
         .filter(ValueReader::isOpen)
         .forEach(it -> helpers.addField(type, it));
   }

@@ -125,7 +125,7 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     return Optional.of(all).filter(_ -> all.size() == types.size());
   }
 
-  private static String listed(int count) {
+  static String listed(int count) {
     return IntStream.range(0, count).mapToObj(i -> "$" + i).collect(Collectors.joining(", "));
   }
 

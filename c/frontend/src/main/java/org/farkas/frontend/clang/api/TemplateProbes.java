@@ -35,7 +35,7 @@ final class TemplateProbes {
   static final String NAMESPACE = "farkas_probes";
   private static final int MAX_USES = 12;
   private static final Pattern USE =
-      Pattern.compile("\\b(\\w++)\\s*+<((?:[\\w\\s:,*]|<[\\w\\s:,*]*+>){0,80}+)>");
+      Pattern.compile("\\b(\\w++)\\s*+<((?:[\\w\\s:,*]|'\\w'|<[\\w\\s:,*]*+>){0,80}+)>");
 
   /** By the name of a template, how often the project's own code uses some arguments. */
   private final Map<String, Map<String, Integer>> uses = new HashMap<>();

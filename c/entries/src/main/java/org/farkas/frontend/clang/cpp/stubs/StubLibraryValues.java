@@ -68,9 +68,8 @@ record StubLibraryValues(
       case "std::variant" -> variant();
       case "std::error_code", "boost::system::error_code" -> Optional.of(errorCode());
       case "std::function" ->
-          Optional.of(
-              (values.isNullable(type) ? StubValues.unless(from, name, type) : "")
-                  + wrapping("&" + values.callback(argument(0))));
+          Optional.of(values.isNullable(type) ? StubValues.unless(from, name, type) : "")
+              .flatMap(guard -> values.callback(argument(0)).map(it -> guard + wrapping("&" + it)));
       case "std::pair", "std::tuple", "std::chrono::duration", "std::chrono::time_point" ->
           listed(CppTypes.components(type)).map(this::wrapping);
       case "std::array" ->

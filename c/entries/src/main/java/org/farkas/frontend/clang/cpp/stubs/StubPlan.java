@@ -55,6 +55,7 @@ public final class StubPlan {
   private final Set<String> names = new HashSet<>();
   private final Map<String, String> fakes = new HashMap<>();
   private final Map<String, CppStub> callbacks = new HashMap<>();
+  private final Set<String> unfinishedCallbacks = new HashSet<>();
   private final Map<String, String> declarations = new LinkedHashMap<>();
   private final Map<String, CppMock> mocks = new HashMap<>();
   private final Map<String, List<Variant>> stubs = new LinkedHashMap<>();
@@ -198,10 +199,17 @@ public final class StubPlan {
     if (stub == null) {
       String name = fresh("fake_callback" + suffix(key));
       declarations.put(name, "");
+      unfinishedCallbacks.add(key);
       stub = add(new StubShape(name, type, Optional.empty()), name);
+      unfinishedCallbacks.remove(key);
       callbacks.put(key, stub);
     }
     return stub;
+  }
+
+  /** Whether the result of this callback is being planned, and so cannot have it as a part. */
+  boolean isPlanning(CXType callback) {
+    return unfinishedCallbacks.contains(CppNames.of(callback));
   }
 
   /** Tells the fakes and callbacks of different types apart, whichever is planned first. */

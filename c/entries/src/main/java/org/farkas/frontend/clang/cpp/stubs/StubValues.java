@@ -346,7 +346,7 @@ public final class StubValues {
     }
     CXType target = CppTypes.target(type);
     if (target.kind() == CXType_FunctionProto) {
-      return returning("&" + callback(target));
+      return callback(target).flatMap(it -> returning("&" + it));
     }
     if (isObject(target)) {
       return owned || file.seen().deletes(target)
@@ -359,11 +359,14 @@ public final class StubValues {
                 "static %sobject; object = %s; return &object;".formatted(declarable(target), it));
   }
 
-  /** The name of the stub for callbacks of a type. */
-  public String callback(CXType function) {
+  /** The name of the stub for callbacks of a type; empty within the result of that stub. */
+  public Optional<String> callback(CXType function) {
+    if (plan.isPlanning(function)) {
+      return Optional.empty();
+    }
     String name = plan.callback(function).owner();
     needs.add(name);
-    return name;
+    return Optional.of(name);
   }
 
   /**
