@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,8 @@ final class MeasuredModules {
 
   private final Set<String> places = new HashSet<>();
   private final Map<Path, Optional<Integer>> left = new ConcurrentHashMap<>();
+  private final IdentityHashMap<DecisionModel, MeasuredModule.Tests> tests =
+      new IdentityHashMap<>();
 
   MeasuredModules(CProject project, MeasuredFiles models) {
     this.project = project;
@@ -83,7 +86,13 @@ final class MeasuredModules {
                         .filter(it -> definers.test(fileOf(it)))
                         .map(SourceFunction.class::cast)
                         .toList(),
-                    optionsOf(file)));
+                    optionsOf(file),
+                    testsOf(model)));
+  }
+
+  private synchronized MeasuredModule.Tests testsOf(DecisionModel model) {
+    return tests.computeIfAbsent(
+        model, _ -> MeasuredModule.Tests.of(model, project.chosen().getFirst().options()));
   }
 
   /** How many targets the library tests leave in a file and in the header of its name. */
@@ -138,7 +147,7 @@ final class MeasuredModules {
     Map<Path, MeasuredModule> best = new TreeMap<>();
     ModuleOptions options = project.chosen().getFirst().options();
     for (DecisionModel model : models.all()) {
-      Set<String> executed = options.library().orElseThrow().coverage().of(model).functions(model);
+      Set<String> executed = testsOf(model).executed();
       Map<Path, List<SourceFunction>> byHeader =
           model.functions().stream()
               .filter(it -> !claimed.contains(placeOf(it)))
@@ -152,7 +161,7 @@ final class MeasuredModules {
                 && Files.exists(project.root().resolve(header))) {
               best.merge(
                   header,
-                  new MeasuredModule(header, model, functions, options),
+                  new MeasuredModule(header, model, functions, options, testsOf(model)),
                   (one, other) -> other.functions().size() > one.functions().size() ? other : one);
             }
           });

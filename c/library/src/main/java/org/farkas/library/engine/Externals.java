@@ -29,7 +29,7 @@ public final class Externals {
               "(__xpg_)?strerror(_r)?|perror|localeconv|__errno_location|__ctype_\\w+|[hn]to[hn][ls]|inet_(ntop|pton)",
               "isw?(alnum|alpha|ascii|blank|cntrl|x?digit|graph|lower|print|punct|space|upper)|tow?(lower|upper)",
               "v?(f|s|sn|as|sw)?printf|f?put[sc]|putchar|f?getc|fgets|ungetc|f(read|write|flush|eof|error)",
-              "f(seek|tell)o?(64)?|rewind|clearerr|std(in|out|err)|gmtime(_r)?|timegm|difftime|strftime|ffsl{0,2}",
+              "f(seek|tell)o?(64)?|rewind|clearerr|std(in|out|err)|gmtime(_r)?|timegm|difftime|str[fp]time|ffsl{0,2}",
               "(a?(sin|cos|tan)h?|atan2|exp(2|m1)?|log(2|10|1p|b)?|pow|sqrt|cbrt|hypot|ceil|floor|trunc)[fl]?",
               "(l{0,2}(round|rint)|nearbyint|f(abs|mod|min|max|ma|dim|rexp)|ldexp|modf|scalbn|copysign)[fl]?",
               "(remainder|nextafter|nan|erfc?|[lt]gamma|(__)?is(nan|inf))[fl]?",

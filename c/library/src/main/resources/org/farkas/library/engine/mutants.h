@@ -15,8 +15,10 @@ static int victims[MAX_VICTIMS], victim_count, victim_step;
 static int persistence = 8;
 static long strengthen_start;
 
+/* Under a deadline, a search that has stalled early leaves the rest to the searches of the files. */
 static long strengthen_millis(void) {
   long left = usable_millis(test_count + shared->killer_count) - strengthen_start;
+  if (settings.millis_per_test) left = MIN(left, strengthen_start * 3 / 5);
   return MIN(settings.strengthen_millis, MAX(left, settings.strengthen_millis / 8));
 }
 

@@ -50,7 +50,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CppLibrary extends OpenLibrary {
   /** So many tests take as long to compile as the header of their framework. */
-  private static final long TESTS_PER_FRAMEWORK = 120;
+  private static final long TESTS_PER_FRAMEWORK = 150;
 
   /** For a framework that this run has not compiled. */
   private static final long FRAMEWORK_MILLIS = 3_500;
@@ -223,13 +223,16 @@ final class CppLibrary extends OpenLibrary {
     return suiteFlags(own.getFirst()).stream().filter("-fopenmp"::equals).toList();
   }
 
-  /** The suite and the findings each compile the headers. A test takes at least a thunk's time. */
+  /**
+   * The suite and the findings compile the headers, but use only some templates. A test takes at
+   * least a thunk's time.
+   */
   @Override
   Optional<TrialCosts> trialCosts() {
     long perThunk = headerMillis() / Math.max(1, api().operations().size());
     return Optional.of(
             new TrialCosts(
-                frameworkMillis + 2 * headerMillis(),
+                frameworkMillis + headerMillis() * 5 / 4,
                 Math.max(perThunk, frameworkMillis / TESTS_PER_FRAMEWORK)))
         .filter(_ -> context.hasDeadline());
   }

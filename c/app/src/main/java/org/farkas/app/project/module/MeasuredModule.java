@@ -32,6 +32,7 @@ import org.farkas.report.Totals;
 import org.farkas.report.json.ResultJson;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.language.Language;
+import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,10 +40,15 @@ import org.jspecify.annotations.NullMarked;
  * them their verdicts, so their file is never imported into the machine.
  *
  * @param file that defines them, from the root
+ * @param tests what those tests show in the model
  */
 @NullMarked
 public record MeasuredModule(
-    Path file, DecisionModel model, List<SourceFunction> functions, ModuleOptions options) {
+    Path file,
+    DecisionModel model,
+    List<SourceFunction> functions,
+    ModuleOptions options,
+    Tests tests) {
   /** In place of the hash of a module's settings. No later run reuses such a result. */
   public static final String SETTINGS = "measured";
 
@@ -50,14 +56,21 @@ public record MeasuredModule(
       new OpenReason.OutOfBudget(
           "the library search did not reach it, and no time was left to search its function alone");
 
+  /** The files of a batch share it, because it takes long to compute. */
+  public record Tests(ExistingCoverage coverage, Set<String> executed) {
+    public static Tests of(DecisionModel model, ModuleOptions options) {
+      ExistingCoverage coverage = options.otherTests(model).orElseThrow();
+      return new Tests(coverage, coverage.functions(model));
+    }
+  }
+
   private Set<String> names() {
     return functions.stream().map(SourceFunction::name).collect(Collectors.toSet());
   }
 
   /** The targets that those tests leave. */
   public Ledger gap() {
-    return Ledger.of(model, options.general().criterion(), names())
-        .without(options.otherTests(model).orElseThrow());
+    return Ledger.of(model, options.general().criterion(), names()).without(tests.coverage());
   }
 
   /** Writes its result into the folder of a module. */
@@ -115,9 +128,9 @@ public record MeasuredModule(
 
   private Report report(OpenReason reason, ProjectLayout layout) {
     Ledger gap = gap();
-    Set<String> searched = options.library().orElseThrow().coverage().of(model).functions(model);
     for (Target each : gap.targets()) {
-      boolean lacksTime = reason instanceof OpenReason.NoTime && searched.contains(each.function());
+      boolean lacksTime =
+          reason instanceof OpenReason.NoTime && tests.executed().contains(each.function());
       gap.markOpen(each, lacksTime ? ONLY_LIBRARY_SEARCH : reason, SourceSpan.UNKNOWN);
     }
     Ledger ledger = gap.withExistingTests();

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.api.CppInterface.Call;
@@ -53,11 +54,16 @@ record CallReader(TranslationUnit unit, ValueReader values) {
         && clang_getCursorAvailability(function) != CXAvailability_NotAvailable;
   }
 
-  /** The parameters that have no default. */
-  List<AstNode> required(CXCursor function) {
+  /** Its parameters in the text; none if the compiler has declared it. */
+  private Stream<AstNode> written(CXCursor function) {
     AstNode node = new AstNode(unit, function, null, 0);
     return node.template().orElse(node).children().stream()
-        .filter(it -> it.kind() == CXCursor_ParmDecl)
+        .filter(it -> it.kind() == CXCursor_ParmDecl);
+  }
+
+  /** The parameters that have no default. */
+  List<AstNode> required(CXCursor function) {
+    return written(function)
         .takeWhile(
             it ->
                 it.children().isEmpty()
@@ -85,7 +91,10 @@ record CallReader(TranslationUnit unit, ValueReader values) {
       }
       all.add(value.get());
     }
-    int least = Math.min(required(function).size(), types.size());
+    int least =
+        written(function).findAny().isEmpty()
+            ? types.size()
+            : Math.min(required(function).size(), types.size());
     return IntStream.of(least, all.size())
         .distinct()
         .filter(count -> count >= least && count <= all.size())

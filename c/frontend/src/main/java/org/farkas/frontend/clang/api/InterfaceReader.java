@@ -89,6 +89,11 @@ public final class InterfaceReader {
   private final List<Call> calls = new ArrayList<>();
   private final SequencedMap<String, CppInterface.Type> classes = new LinkedHashMap<>();
   private final SequencedMap<String, List<CXCursor>> functions = new LinkedHashMap<>();
+
+  /** The classes with a public alias. Callers use them even if their namespace is internal. */
+  private final Set<String> aliased = new HashSet<>();
+
+  private final List<CXCursor> internalOperators = new ArrayList<>();
   private final Set<Path> definers;
   private final Map<String, Path> realPaths = new HashMap<>();
 
@@ -161,6 +166,9 @@ public final class InterfaceReader {
         .forEach(it -> probes.take(it.children()));
     top.forEach(this::visit);
     functions.values().forEach(all -> all.forEach(it -> add(it, Optional.empty(), all)));
+    internalOperators.stream()
+        .filter(it -> isInPublicHeader(it) && takesAliasedClass(it))
+        .forEach(it -> add(it, Optional.empty(), List.of(it)));
     StandardTypes standard = new StandardTypes(values, calls, classes);
     for (int i = 0; i < Math.min(values.met.size(), MAX_CLASSES); i++) {
       CXType each = values.met.get(i);
@@ -193,6 +201,12 @@ public final class InterfaceReader {
         top.stream().map(AstNode::spelling).collect(Collectors.toSet()));
   }
 
+  private boolean takesAliasedClass(CXCursor function) {
+    return CppTypes.parameters(function).stream()
+        .map(CppTypes::referred)
+        .anyMatch(it -> aliased.contains(ValueReader.spelled(it)));
+  }
+
   private boolean isInPublicHeader(CXCursor declaration) {
     return isIn(declaration, isPublic);
   }
@@ -214,6 +228,11 @@ public final class InterfaceReader {
           probes.namespaces.add(CppNames.qualified(cursor));
         }
         node.children().forEach(this::visit);
+      } else {
+        node.children().stream()
+            .filter(
+                it -> it.kind() == CXCursor_FunctionDecl && it.spelling().matches("operator\\W+"))
+            .forEach(it -> internalOperators.add(it.cursor()));
       }
       return;
     } else if (!CppNames.isPublic(cursor) || !isInPublicHeader(cursor)) {
@@ -238,7 +257,12 @@ public final class InterfaceReader {
           node.children().stream()
               .filter(it -> it.kind() == CXCursor_FunctionDecl)
               .forEach(this::visit);
-      case CXCursor_TypedefDecl, CXCursor_TypeAliasDecl -> meet(CppTypes.of(cursor));
+      case CXCursor_TypedefDecl, CXCursor_TypeAliasDecl -> {
+        meet(CppTypes.of(cursor));
+        if (!isMember(cursor) && CppTypes.of(cursor).kind() == CXType_Record) {
+          aliased.add(ValueReader.spelled(CppTypes.of(cursor)));
+        }
+      }
       case CXCursor_ClassTemplate -> instances(node).forEach(this::meet);
       default -> {
         if (CppNames.isClass(node.kind())
@@ -254,8 +278,8 @@ public final class InterfaceReader {
     }
   }
 
-  private static boolean isMember(CXCursor function) {
-    int scope = clang_getCursorSemanticParent(function).kind();
+  private static boolean isMember(CXCursor declaration) {
+    int scope = clang_getCursorSemanticParent(declaration).kind();
     return CppNames.isClass(scope) || scope == CXCursor_ClassTemplate;
   }
 
@@ -308,8 +332,10 @@ public final class InterfaceReader {
     return isInPublicHeader(declaration)
         && members.isDestructible(type)
         && !Cursors.name(declaration).equals("promise_type")
-        && Cursors.scopes(declaration).stream()
-            .noneMatch(it -> it.kind() == CXCursor_Namespace && Cursors.name(it).matches(INTERNAL));
+        && (aliased.contains(ValueReader.spelled(type))
+            || Cursors.scopes(declaration).stream()
+                .noneMatch(
+                    it -> it.kind() == CXCursor_Namespace && Cursors.name(it).matches(INTERNAL)));
   }
 
   private void addClass(CXType type) {
