@@ -26,6 +26,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$(\\d+)");
+  private static final Pattern STORE = Pattern.compile("^(.*[)\\]])( = \\$\\d+)$");
   private static final Pattern BLAMED = Pattern.compile("(?m)^farkas_(thunk|fake):(\\d+):");
   private static final int LINES_PER_FAKE = 10_000;
   private static final String UNCHECKED =
@@ -178,7 +179,7 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
     List<Value> all = call.parameters();
     String value =
         filled(
-            call.form(),
+            STORE.matcher(call.form()).replaceFirst("farkas_valid($1)$2"),
             IntStream.range(0, all.size()).mapToObj(i -> argument(all.get(i), i)).toList());
     Value result = call.result();
     String type = CppSupport.declarable(result.spelling());
@@ -193,8 +194,8 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
     return switch (result.type()) {
       case CType.Void _ -> "(void)(" + value + ");";
       case CType.Pointer _ -> "farkas_out->pointer = (void *)(" + value + ");";
-      case CType.Floating _ -> "farkas_out->real = " + value + ";";
-      default -> "farkas_out->number = (long)(" + value + ");";
+      case CType.Floating _ -> "farkas_out->real = farkas_valid(" + value + ");";
+      default -> "farkas_out->number = (long)farkas_valid(" + value + ");";
     };
   }
 }

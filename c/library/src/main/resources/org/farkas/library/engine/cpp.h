@@ -56,6 +56,11 @@ void *farkas_storage(size_t size, size_t alignment) {
   return paint(allocate(size, MAX(alignment, 16), 1), size);
 }
 
+/* The caller is at fault, so this is no finding. */
+void farkas_require(const byte *start, size_t size) {
+  if (!is_valid(start) || !is_valid(start + size - 1)) fail(UNDEFINED, start);
+}
+
 void farkas_keep_text(const char *text, size_t size) {
   static char kept[1 << 16];
   if (size > sizeof kept) fail(UNUSABLE, 0);

@@ -11,6 +11,7 @@ extern long farkas_lengths[];
 extern char farkas_log[240];
 void *farkas_storage(unsigned long size, unsigned long alignment);
 void farkas_keep_text(const char *text, unsigned long size);
+void farkas_require(const volatile void *start, unsigned long size);
 }
 
 #pragma clang attribute push(__attribute__((no_sanitize("address", "undefined", "coverage"))), apply_to = function)
@@ -20,6 +21,12 @@ template <typename T> void farkas_destroy(void *object) { static_cast<T *>(objec
 template <typename T> void *farkas_scoped(T *object) {
   farkas_extra.destructor = farkas_destroy<T>;
   return object;
+}
+
+/* No sanitizer sees the accesses of a thunk, so it checks the references that it uses. */
+template <typename T> T &&farkas_valid(T &&value) {
+  if (std::is_lvalue_reference<T>::value) farkas_require(__builtin_addressof(value), sizeof value);
+  return static_cast<T &&>(value);
 }
 
 /* It lies on the heap, where a use after the call is a fault. */
