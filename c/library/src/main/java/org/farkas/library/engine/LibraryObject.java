@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Activity;
 import org.farkas.base.Budget;
@@ -72,11 +73,20 @@ public record LibraryObject(
           "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
           OtherFile.RENAMES_MAIN);
 
-  /** The standard library of C++ is most of the code. Only its accesses of memory are checked. */
+  /** The headers of the iterators of maps, lists, hash tables and vectors. */
+  private static final List<String> ITERATORS =
+      List.of("_tree.h", "_list.h", "e_policy.h", "l_iterator.h");
+
+  /**
+   * The standard library of C++ is most of the code. Only its accesses of memory are checked, and
+   * its iterators, which may be null.
+   */
   private static final Map<String, String> IGNORED =
       Map.of(
           "-fsanitize-ignorelist=",
-          "[undefined]\nsrc:*/include/*c++/*\n",
+          allFilesBut(ITERATORS)
+              .map("src:*/include/*c++/*%s\n"::formatted)
+              .collect(Collectors.joining("", "[undefined]\n", "")),
           "-fsanitize-coverage-ignorelist=",
           "fun:_ZNSt*\nfun:_ZNKSt*\nfun:_ZSt*\nfun:_ZN9__gnu_cxx*\nfun:_ZNK9__gnu_cxx*\n");
 
@@ -146,6 +156,19 @@ public record LibraryObject(
                     NativeBuild.CPP_TIMEOUT_MILLIS),
                 scratch.resolve(CHECKED));
     return new LibraryObject(plain.object, Optional.of(marked), plain.symbols, plain.millis);
+  }
+
+  /**
+   * Globs for the ends of all names but those with some endings. Clang's lists have no negation.
+   */
+  private static Stream<String> allFilesBut(List<String> endings) {
+    Map<String, String> before = new TreeMap<>();
+    for (String each : endings) {
+      for (int i = 1; i <= each.length(); i++) {
+        before.merge(each.substring(i), each.substring(i - 1, i), String::concat);
+      }
+    }
+    return before.entrySet().stream().map(it -> "[!%s]%s".formatted(it.getValue(), it.getKey()));
   }
 
   /** The flags for C++. The search resets the variables by their sections. */
