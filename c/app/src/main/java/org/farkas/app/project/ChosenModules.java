@@ -3,7 +3,7 @@ package org.farkas.app.project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.farkas.app.project.scope.IncludeGraph;
+import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.Budget;

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.farkas.app.project.scope.IncludeGraph;
+import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.app.project.scope.TestFiles;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

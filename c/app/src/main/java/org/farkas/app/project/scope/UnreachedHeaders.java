@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.scan.HeaderText;
 import org.farkas.job.output.Manifest;

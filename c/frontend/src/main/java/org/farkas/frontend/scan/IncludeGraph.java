@@ -1,4 +1,4 @@
-package org.farkas.app.project.scope;
+package org.farkas.frontend.scan;
 
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.farkas.base.ProjectFiles;
-import org.farkas.frontend.scan.HeaderText;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -48,7 +47,7 @@ public final class IncludeGraph {
   }
 
   /** The same without the directives that may name one of the resolved files. */
-  Set<Path> includedBy(Collection<Path> files, Set<Path> resolved) {
+  public Set<Path> includedBy(Collection<Path> files, Set<Path> resolved) {
     Set<Path> found = new HashSet<>();
     Deque<Path> pending = new ArrayDeque<>(files);
     while (!pending.isEmpty()) {
