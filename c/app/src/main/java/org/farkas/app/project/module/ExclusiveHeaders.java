@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
+import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
