@@ -33,6 +33,7 @@
     <module>c/systems</module>
     <module>c/library</module>
     <module>c/app</module>
+    <module>c/project</module>
     <module>c/diff</module>
     <module>c/evidence</module>
     <module>agent</module>

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>org.farkas</groupId>
-      <artifactId>farkas-c-app</artifactId>
+      <artifactId>farkas-c-project</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

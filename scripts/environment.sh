@@ -85,7 +85,7 @@ compiling_maven() {
 # The Maven modules of the product, lowest first.
 product_modules=(
   core pipeline solver c/program c/clang c/entries c/frontend c/checker c/machine c/suite
-  c/search c/systems c/library c/app c/diff c/evidence agent bytecode jvm cli
+  c/search c/systems c/library c/app c/project c/diff c/evidence agent bytecode jvm cli
 )
 
 # The product of a build, and a stamp with the fingerprint of the sources that it was made from.

@@ -32,7 +32,7 @@
     </dependency>
     <dependency>
       <groupId>org.farkas</groupId>
-      <artifactId>farkas-c-library</artifactId>
+      <artifactId>farkas-c-suite</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>

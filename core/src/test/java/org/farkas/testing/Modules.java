@@ -28,6 +28,7 @@ public final class Modules {
           "c/systems",
           "c/library",
           "c/app",
+          "c/project",
           "c/diff",
           "c/evidence",
           "agent",
