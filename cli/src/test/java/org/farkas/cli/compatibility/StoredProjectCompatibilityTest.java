@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.farkas.cli.CommandLineFixture;
 import org.farkas.cli.fixtures.StoredFiles;
 import org.farkas.testing.InTier;
@@ -137,6 +138,16 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
 
     assertThat(generateAgain(project)).as(said()).isEqualTo(1);
     assertThat(said()).contains(test, "--accept");
+  }
+
+  @Test
+  void generateConvertsTheCppTestsToScenarios() throws IOException {
+    assertThat(generateAgain("cpp")).as(said()).isZero();
+
+    assertThat(Files.readAllLines(results().resolve("cpp/scenarios/gauge.jsonl")))
+        .filteredOn(it -> it.contains("check_level_gt_9_true"))
+        .singleElement(InstanceOfAssertFactories.STRING)
+        .contains("level", "10");
   }
 
   private int generateAgain(String project) {

@@ -185,6 +185,11 @@ public final class ClangEngine implements UnitEngine {
     return flags;
   }
 
+  /** What it was opened with. */
+  public SourceRequest request() {
+    return request;
+  }
+
   /** Opens a file. */
   public static ClangEngine open(SourceRequest request) {
     return open(request, ClangEngine::solver);

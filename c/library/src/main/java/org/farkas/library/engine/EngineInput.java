@@ -62,8 +62,8 @@ final class EngineInput {
         limits.patienceMillis(),
         limits.polishMillis(),
         limits.strengthenMillis(),
-        limits.deadline().millis(),
-        limits.deadline().millisPerTest());
+        limits.allowance().millis(),
+        limits.allowance().millisPerTest());
     input.flags(request.wanted(), request.slots());
     input.flags(request.mutants(), request.mutants().length());
     input.list(api.types(), input::type);

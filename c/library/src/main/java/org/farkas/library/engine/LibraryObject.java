@@ -73,9 +73,9 @@ public record LibraryObject(
           "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
           OtherFile.RENAMES_MAIN);
 
-  /** The headers of the iterators of maps, lists, hash tables and vectors. */
+  /** The headers of the iterators of maps, lists, deques, hash tables and vectors. */
   private static final List<String> ITERATORS =
-      List.of("_tree.h", "_list.h", "e_policy.h", "l_iterator.h");
+      List.of("_tree.h", "_list.h", "_deque.h", "e_policy.h", "l_iterator.h");
 
   /**
    * The standard library of C++ is most of the code. Only its accesses of memory are checked, and

@@ -39,11 +39,11 @@ public final class LibrarySearch {
   private LibrarySearch() {}
 
   /**
-   * When the search and the trial of its tests must have ended. The more tests it finds, the
-   * shorter its phases are.
+   * The time for the search and for the trial of its tests. The more tests it finds, the shorter
+   * its phases are.
    */
-  public record Deadline(long millis, long millisPerTest) {
-    public static final Deadline NONE = new Deadline(Integer.MAX_VALUE, 0);
+  public record Allowance(long millis, long millisPerTest) {
+    public static final Allowance UNLIMITED = new Allowance(Integer.MAX_VALUE, 0);
   }
 
   /**
@@ -60,7 +60,7 @@ public final class LibrarySearch {
       long patienceMillis,
       long polishMillis,
       long strengthenMillis,
-      Deadline deadline) {
+      Allowance allowance) {
     long allMillis() {
       return searchMillis + polishMillis + strengthenMillis;
     }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.farkas.base.DebugLog;
@@ -26,9 +27,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param api has the calls that compile
  * @param text the thunks, without the headers
+ * @param lostClasses those whose methods are all left out
  */
 @NullMarked
-public record ThunkObject(LibraryObject object, LibraryApi api, String text) {
+public record ThunkObject(
+    LibraryObject object, LibraryApi api, String text, Set<String> lostClasses) {
   /** Clang reports a faulty instance of a template only for the first call that needs it. */
   private static final int MAX_ROUNDS = 8;
 
@@ -49,6 +52,7 @@ public record ThunkObject(LibraryObject object, LibraryApi api, String text) {
     Path file = scratch.resolve("thunks.cpp");
     Path object = scratch.resolve("thunks.o");
     CppInterface left = declared;
+    Set<String> lostClasses = new TreeSet<>();
     for (int round = 1; ; round++) {
       LibraryApi api = LibraryApi.of(left, examples);
       CppThunks thunks = new CppThunks(api, left, !headers.flags.contains("-fno-exceptions"));
@@ -69,14 +73,25 @@ public record ThunkObject(LibraryObject object, LibraryApi api, String text) {
             new LibraryObject(
                 object, headers.marked, SymbolTable.linkageOf(object), compiled.millis()),
             api,
-            text);
+            text,
+            lostClasses);
       }
       DebugLog.log(
           "%d calls do not compile: %s",
           blamed.size(),
           run.output().lines().filter(it -> it.contains("error: ")).limit(12).toList());
+      if (round >= SAME_CLASS_ROUND) {
+        blamed.stream()
+            .filter(CppInterface.Call::isMethod)
+            .map(ThunkObject::owner)
+            .forEach(lostClasses::add);
+      }
       left = left.without(suspects(blamed, left, round));
     }
+  }
+
+  private static String owner(CppInterface.Call method) {
+    return method.parameters().getFirst().spelling();
   }
 
   /**
@@ -89,9 +104,7 @@ public record ThunkObject(LibraryObject object, LibraryApi api, String text) {
         it ->
             round < SAME_NAME_ROUND
                 ? it
-                : round >= SAME_CLASS_ROUND && it.isMethod()
-                    ? it.parameters().getFirst().spelling()
-                    : it.name();
+                : round >= SAME_CLASS_ROUND && it.isMethod() ? owner(it) : it.name();
     Set<Object> kinds = blamed.stream().map(kin).collect(Collectors.toSet());
     return all.calls().stream()
         .filter(it -> kinds.contains(kin.apply(it)))

@@ -46,7 +46,7 @@ final class CppChecks {
             .cpp()
             .map(CppInterface.Type::text)
             .filter(it -> !it.isEmpty() && check.member().isEmpty())
-            .map(it -> CppThunks.filled(it, List.of(actual)))
+            .map(it -> it.replace("$0", actual))
             .orElse("");
     String bytes = "farkas_bytes(%s, %d)".formatted(actual, check.sizeBytes());
     return switch (check.kind()) {

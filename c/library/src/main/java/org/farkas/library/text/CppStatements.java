@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.farkas.frontend.clang.api.CallForm;
+import org.farkas.frontend.clang.api.CallForm.Operand;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
@@ -88,14 +90,7 @@ public final class CppStatements {
           ofResult
               .map(it -> CppChecks.of(it, value, operation.result(), this::pointer, api))
               .orElseGet(
-                  () ->
-                      text(
-                          (constructs
-                                      || !value.matches(
-                                          "(?s).*\\)|delete .*|.* = .*|.* [^\\w ]+= .*")
-                                  ? "(void)(" + value + ")"
-                                  : value)
-                              + ";"));
+                  () -> text((call.form().standsAlone() ? value : "(void)(" + value + ")") + ";"));
     }
     out.add(step.times() > 1 ? new Statement.Loop("i", step.times(), statement) : statement);
     for (Expectation each : checks) {
@@ -115,35 +110,56 @@ public final class CppStatements {
   }
 
   private String expression(Scenario.Operation step, ApiOperation operation, Call call) {
-    List<String> arguments = new ArrayList<>();
+    List<Operand> arguments = new ArrayList<>();
     for (ApiParameter each : operation.parameters()) {
       ScenarioValue value = step.arguments().getOrDefault(each.name(), new ScenarioValue.Null());
+      if (isListed(call) && isLiteral(value)) {
+        return list(each, value);
+      }
       arguments.add(
           each.role() == Role.END && value instanceof ScenarioValue.Scalar(String offset)
-              ? arguments.getLast() + " + " + offset
+              ? new Operand(arguments.getLast().text() + " + " + offset)
               : argument(each, value, call));
     }
-    String form = call.form();
-    if (form.startsWith("$0.") && arguments.getFirst().startsWith("*")) {
-      arguments.set(0, arguments.getFirst().substring(1));
-      form = "$0->" + form.substring("$0.".length());
-    } else if (form.matches("\\$0[(\\[].*") && arguments.getFirst().startsWith("*")) {
-      arguments.set(0, "(" + arguments.getFirst() + ")");
-    }
-    // A container with a list of numbers needs no second container as its argument.
-    boolean isList =
-        operation.setsUp()
-            && form.equals("($0)")
-            && call.parameters().getFirst().passing() == Passing.ELEMENTS
-            && arguments.getFirst().startsWith(call.result().spelling() + "{");
-    return isList
-        ? arguments.getFirst().substring(call.result().spelling().length())
-        : CppThunks.filled(form, arguments);
+    return call.form().text(arguments);
   }
 
-  private String argument(ApiParameter parameter, ScenarioValue value, Call call) {
+  /** A container that is made from a list of numbers needs no second container as its argument. */
+  private static boolean isListed(Call call) {
+    return call.kind() == CppInterface.Kind.SET_UP
+        && call.form() == CallForm.Plain.PARENTHESES
+        && call.parameters().size() == 1
+        && call.parameters().getFirst().passing() == Passing.ELEMENTS
+        && call.parameters().getFirst().spelling().equals(call.result().spelling());
+  }
+
+  private static boolean isLiteral(ScenarioValue value) {
+    return value instanceof ScenarioValue.Text || value instanceof ScenarioValue.Bytes;
+  }
+
+  private static String list(ApiParameter parameter, ScenarioValue value) {
+    String data = LibraryTest.contents(value);
+    return data.isEmpty() ? "{}" : ValueText.list(data, parameter.pointee());
+  }
+
+  private Operand argument(ApiParameter parameter, ScenarioValue value, Call call) {
+    return switch (value) {
+      case ScenarioValue.Made it -> use(parameter, it.name(), call);
+      case ScenarioValue.Address it -> {
+        if (makers.putIfAbsent(it.name(), parameter) == null) {
+          declare(
+              it.name(),
+              parameter,
+              Objects.requireNonNull(test.scenario().objects().get(it.name())));
+        }
+        yield use(parameter, it.name(), call);
+      }
+      default -> new Operand(literal(parameter, value, call.overloaded()));
+    };
+  }
+
+  private static String literal(ApiParameter parameter, ScenarioValue value, boolean exact) {
     Value cpp = parameter.cpp().orElseThrow();
-    boolean exact = call.overloaded();
     return switch (value) {
       case ScenarioValue.Scalar it -> CppLiterals.number(it.text(), cpp.type(), exact);
       case ScenarioValue.Composed it -> {
@@ -156,20 +172,9 @@ public final class CppStatements {
         String data = LibraryTest.contents(value);
         yield switch (cpp.passing()) {
           case STRING -> CppLiterals.string(data, cpp.spelling(), exact);
-          case ELEMENTS ->
-              cpp.spelling() + (data.isEmpty() ? "{}" : ValueText.list(data, parameter.pointee()));
+          case ELEMENTS -> cpp.spelling() + list(parameter, value);
           default -> converted(parameter, CType.Int.CHAR, true, ValueText.string(data), exact);
         };
-      }
-      case ScenarioValue.Made it -> use(parameter, it.name(), call);
-      case ScenarioValue.Address it -> {
-        if (makers.putIfAbsent(it.name(), parameter) == null) {
-          declare(
-              it.name(),
-              parameter,
-              Objects.requireNonNull(test.scenario().objects().get(it.name())));
-        }
-        yield use(parameter, it.name(), call);
       }
       default -> exact ? CppLiterals.cast(pointerType(cpp), "nullptr") : "nullptr";
     };
@@ -205,39 +210,51 @@ public final class CppStatements {
     return isObject(name) ? "&" + name : name;
   }
 
-  private String use(ApiParameter parameter, String name, Call call) {
+  private Operand use(ApiParameter parameter, String name, Call call) {
+    return parameter.role() == Role.OBJECT
+        ? object(parameter, name, call)
+        : new Operand(plainVariable(parameter, name, call));
+  }
+
+  private String plainVariable(ApiParameter parameter, String name, Call call) {
     ApiParameter maker = maker(name);
     Value cpp = parameter.cpp().orElseThrow();
     if (parameter.role() == Role.VARIABLE || parameter.role() == Role.CELL) {
       return cpp.passing() == Passing.REFERENCE
           ? name
           : parameter.role() == Role.VARIABLE ? "&" + name : pointer(name);
-    } else if (parameter.role() != Role.OBJECT) {
-      CType held = maker.pointee() instanceof CType.Pointer it ? it.pointee() : maker.pointee();
-      return parameter.role() == Role.STREAM
-          ? name
-          : converted(
-              parameter,
-              maker.role() == Role.DATA || maker.role() == Role.ANY ? held.voidAsBytes() : held,
-              maker.isConstant(),
-              pointer(name),
-              call.overloaded());
     }
+    CType held = maker.pointee() instanceof CType.Pointer it ? it.pointee() : maker.pointee();
+    return parameter.role() == Role.STREAM
+        ? name
+        : converted(
+            parameter,
+            maker.role() == Role.DATA || maker.role() == Role.ANY ? held.voidAsBytes() : held,
+            maker.isConstant(),
+            pointer(name),
+            call.overloaded());
+  }
+
+  private Operand object(ApiParameter parameter, String name, Call call) {
+    ApiParameter maker = maker(name);
+    Value cpp = parameter.cpp().orElseThrow();
     boolean isReceiver = parameter.name().equals(Call.RECEIVER);
     boolean needsType =
         maker.type() != parameter.type()
             && (isReceiver ? isHidden(maker, parameter, call) : call.overloaded());
     boolean needsConst = isReceiver && call.hasMutableTwin() && !maker.isConstant();
     if (cpp.passing() == Passing.POINTER) {
-      return needsType ? CppLiterals.cast(pointerType(cpp), pointer(name)) : pointer(name);
+      return new Operand(
+          needsType ? CppLiterals.cast(pointerType(cpp), pointer(name)) : pointer(name));
     }
-    String object = isObject(name) ? name : "*" + name;
+    Operand object = new Operand(name, !isObject(name));
     if (needsType) {
-      object = CppLiterals.cast(pointerType(cpp).replaceFirst("\\*$", "&"), object);
+      object =
+          new Operand(CppLiterals.cast(pointerType(cpp).replaceFirst("\\*$", "&"), object.text()));
     } else if (needsConst) {
-      object = "farkas_const(" + object + ")";
+      object = new Operand("farkas_const(" + object.text() + ")");
     }
-    return cpp.passing() == Passing.MOVE ? "std::move(" + object + ")" : object;
+    return cpp.passing() == Passing.MOVE ? new Operand("std::move(" + object.text() + ")") : object;
   }
 
   /** Whether the class of an object, or one between, has another member of this name. */

@@ -8,6 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.frontend.clang.api.CallForm;
+import org.farkas.frontend.clang.api.CallForm.Operand;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
@@ -25,19 +27,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\$(\\d+)");
-  private static final Pattern STORE = Pattern.compile("^(.*[)\\]])( = \\$\\d+)$");
   private static final Pattern BLAMED = Pattern.compile("(?m)^farkas_(thunk|fake):(\\d+):");
   private static final int LINES_PER_FAKE = 10_000;
   private static final String UNCHECKED =
       "__attribute__((no_sanitize(\"address\", \"undefined\", \"coverage\"))) ";
-
-  /** A form with arguments in place of its placeholders. */
-  static String filled(String form, List<String> arguments) {
-    return PLACEHOLDER
-        .matcher(form)
-        .replaceAll(it -> Matcher.quoteReplacement(arguments.get(Integer.parseInt(it.group(1)))));
-  }
 
   /** What follows the public headers. */
   public String text() {
@@ -134,7 +127,7 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
       if (!text.isEmpty() && made.contains(name)) {
         texts.append(
             "if (type == %d) farkas_keep(%s);\n"
-                .formatted(i, filled(text, List.of("(*(const " + name + " *)object)"))));
+                .formatted(i, text.replace("$0", "(*(const " + name + " *)object)")));
       }
     }
     return "void *farkas_upcast(int from, int to, void *object) {\n%sreturn 0; }\n".formatted(casts)
@@ -175,12 +168,20 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
     };
   }
 
+  /** A store through a reference that a method returns checks that reference first. */
+  private static String expression(Call call) {
+    List<Operand> all =
+        IntStream.range(0, call.parameters().size())
+            .mapToObj(i -> new Operand(argument(call.parameters().get(i), i)))
+            .toList();
+    return call.form() instanceof CallForm.Assignment(CallForm target) && target.isPostfixCall()
+        ? "farkas_valid(%s) = %s"
+            .formatted(target.text(all.subList(0, all.size() - 1)), all.getLast().text())
+        : call.form().text(all);
+  }
+
   private static String thunk(Call call) {
-    List<Value> all = call.parameters();
-    String value =
-        filled(
-            STORE.matcher(call.form()).replaceFirst("farkas_valid($1)$2"),
-            IntStream.range(0, all.size()).mapToObj(i -> argument(all.get(i), i)).toList());
+    String value = expression(call);
     Value result = call.result();
     String type = CppSupport.declarable(result.spelling());
     if (result.passing() == Passing.COPY || result.passing() == Passing.CONSTRUCTION) {

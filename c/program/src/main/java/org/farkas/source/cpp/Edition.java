@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum Edition {
-  /** The rules of commit 4939df9d. They only run or check what that version stored. */
+  /** The rules of commit 4939df9d. They only run, check or convert what that version stored. */
   FIRST,
   /** The rules of commit c591462f. A file keeps them as long as it has a suite of that version. */
   SECOND,
@@ -63,7 +63,7 @@ public enum Edition {
     OBJECT_STUBS(SECOND),
     /** An entry and the names of its fakes do not depend on which other entries are planned. */
     INDEPENDENT_ENTRIES(SECOND),
-    /** This version of Farkas can write the stored tests again. */
+    /** Stored inputs can run as they are. Others first become scenarios. */
     REWRITABLE_TESTS(SECOND),
     /** The hash in a certificate covers no {@linkplain UnhashedText appended text}. */
     SOURCE_HASH(SECOND),

@@ -6,11 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -24,7 +20,6 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.ModuleStore.Claim;
 import org.farkas.app.project.callees.LinkWrappers;
-import org.farkas.app.project.kept.JudgedSuite;
 import org.farkas.app.project.module.MeasuredModule;
 import org.farkas.app.project.module.ModuleCosts;
 import org.farkas.app.project.module.ModuleOptions;
@@ -34,13 +29,9 @@ import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Activity;
-import org.farkas.base.Budget;
-import org.farkas.base.ContentHash;
 import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
-import org.farkas.emit.frameworks.SuiteFormat;
-import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
@@ -49,7 +40,6 @@ import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.DecisionModel;
 import org.farkas.report.ModuleReport;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.cpp.Edition;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +54,7 @@ final class CModule implements Project.Source {
   private final ProjectLayout layout;
   private final Optional<ModuleState> stored;
   final ModuleStore store;
+  final EarlierRun earlier;
   private volatile ModuleScope scope = new ModuleScope(List.of(), Map.of(), List.of());
 
   /** Stubs that {@code --callees auto} would replace in functions with uncovered targets. */
@@ -71,10 +62,6 @@ final class CModule implements Project.Source {
 
   /** In a campaign, what an executor has read. */
   private Optional<Supplier<String>> answer = Optional.empty();
-
-  /** The run of the committed suite, if there is one. */
-  private CompletableFuture<Optional<JudgedSuite>> judged =
-      CompletableFuture.completedFuture(Optional.empty());
 
   private final AtomicReference<@Nullable Read> ahead = new AtomicReference<>();
 
@@ -92,6 +79,7 @@ final class CModule implements Project.Source {
     this.layout = project.layout;
     this.stored = ModuleState.read(layout.resolve(ProjectLayout.module(source.name())));
     this.store = new ModuleStore(project, source, stored);
+    this.earlier = new EarlierRun(project, source, stored, store);
   }
 
   @Override
@@ -140,40 +128,6 @@ final class CModule implements Project.Source {
     return report.map(it -> ModuleStore.done(it, ExitStatus.DECIDED));
   }
 
-  /** Runs the committed suite. Call it before anything in the output folder is written. */
-  void startCommittedSuite(Budget whole, Executor threads) {
-    judged = CompletableFuture.supplyAsync(() -> runCommittedSuite(whole), threads);
-  }
-
-  /** Waits for that run. */
-  Optional<JudgedSuite> judged() {
-    try {
-      return judged.join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
-  }
-
-  private Optional<JudgedSuite> runCommittedSuite(Budget whole) {
-    boolean same =
-        !project.options.policy().checks()
-            && stored.filter(it -> it.hasSameSources(layout.root())).isPresent();
-    project.user.status(file(), "running the suite of " + file());
-    Optional<JudgedSuite> run =
-        project.committed(source).map(it -> JudgedSuite.of(it, layout, same, whole));
-    project.user.finished(file());
-    run.filter(JudgedSuite::isExcused)
-        .ifPresent(
-            it ->
-                project.user.note(
-                    it.module().header().suiteFiles().getFirst() + " " + it.outcome().problem()));
-    return run;
-  }
-
-  private boolean hasPassed() {
-    return judged().map(it -> it.outcome().passed() || it.isExcused()).orElse(true);
-  }
-
   List<String> obstructingStubs() {
     return obstructingStubs;
   }
@@ -215,7 +169,7 @@ final class CModule implements Project.Source {
       return false;
     }
     ModuleOptions options = options();
-    return unchanged(options, settings(request(options).withFlags(), options)).isEmpty();
+    return earlier.unchanged(options, earlier.settings(options)).isEmpty();
   }
 
   /** Reads it without the project's other files. */
@@ -239,9 +193,9 @@ final class CModule implements Project.Source {
       return (_, _) -> unopened().orElseThrow();
     }
     ModuleOptions options = options();
-    String settings = settings(request(options).withFlags(), options);
+    String settings = earlier.settings(options);
     Optional<ModuleState> reusable =
-        unchanged(options, settings).filter(this::hasSameHeaderFunctions);
+        earlier.unchanged(options, settings).filter(earlier::hasSameHeaderFunctions);
     Optional<ModuleScope> storedScope =
         reusable.flatMap(
             _ -> ModuleScope.read(layout.resolve(ProjectLayout.module(source.name()))));
@@ -256,44 +210,6 @@ final class CModule implements Project.Source {
         .filter(project.files::isEdited)
         .forEach(path -> project.user.note(path + " was edited and is not overwritten"));
     return (_, _) -> ModuleStore.done(reusable.get().report().reused(), ExitStatus.DECIDED);
-  }
-
-  private String settings(ModuleSource complete, ModuleOptions options) {
-    ContentHash hash = new ContentHash().add(file()).add(complete.flags()).add(project.excludes);
-    hash.add(BuildToolchain.of(Language.of(source.file()), complete.flags()).identity());
-    hash.add("checked proofs"); // a module with unchecked ones is opened again, to check them
-    hash.add(layout.relative(layout.resolve("")).toString());
-    hash.add(options.general().format().map(SuiteFormat::name).orElse(""));
-    new TreeMap<>(options.settings())
-        .forEach((function, settings) -> hash.add(function).add(settings));
-    options.existing().ifPresent(each -> hash.add(each.fingerprint()));
-    options.library().ifPresent(each -> hash.add(each.fingerprint()));
-    if (Language.of(source.file()).has(Language.Trait.GENERATED_ENTRIES)
-        && request(options).edition() == Edition.CURRENT) {
-      hash.add(Edition.CURRENT.name()); // so that --accept replaces an earlier edition
-    }
-    if (!project.linked.candidates().isEmpty()) {
-      hash.add(project.linked.candidates().toString());
-    }
-    return hash.toString();
-  }
-
-  private Optional<ModuleState> unchanged(ModuleOptions options, String settings) {
-    return stored.filter(
-        state ->
-            !options.hasSeeds()
-                && !project.options.onlyMeasures()
-                && hasPassed()
-                && !state.goesOnWith(project.options.askedMillis())
-                && state.build().stream()
-                    .allMatch(it -> it.program().equals("test_" + source.suite()))
-                && store.holds(state, settings)
-                && state.outputs().stream().allMatch(project.files::isCurrent));
-  }
-
-  private boolean hasSameHeaderFunctions(ModuleState state) {
-    return state.headerFunctions().entrySet().stream()
-        .allMatch(each -> each.getValue() != project.headerFunctions.contains(each.getKey()));
   }
 
   /** The answers are kept, because the module may be opened again after it has claimed. */
@@ -343,7 +259,7 @@ final class CModule implements Project.Source {
       return (_, time) -> {
         Optional<ModuleRun.Result> first;
         try (linked) {
-          first = new ModuleRun(module, project.options, time, judged()).run();
+          first = new ModuleRun(module, project.options, time, earlier.judged()).run();
         }
         if (first.isEmpty()) {
           return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
@@ -351,7 +267,7 @@ final class CModule implements Project.Source {
         StubFallback fallback =
             new StubFallback(project.linked, layout, project.options, options, claim.seen().names);
         return write(
-            fallback.after(linked, first.get(), judged().isPresent(), time),
+            fallback.after(linked, first.get(), earlier.judged().isPresent(), time),
             linked.program(),
             claim);
       };
@@ -371,7 +287,7 @@ final class CModule implements Project.Source {
       return withoutFunctions();
     }
     ReadTask.Result read = found.get();
-    if (!hasPassed() || store.hasTeamText()) {
+    if (!earlier.hasPassed() || store.hasTeamText()) {
       return compile(options, settings); // only the driver has the team's headers
     }
     LinkWrappers.write(read.program().link().texts(), layout.root());
@@ -390,7 +306,7 @@ final class CModule implements Project.Source {
                 claim.seen().names,
                 options.settings(),
                 read.programHash(),
-                judged().stream().toList(),
+                earlier.judged().stream().toList(),
                 options
                     .library()
                     .map(

@@ -284,10 +284,10 @@ public final class CProject implements Project, AutoCloseable {
     }
 
     try (ExecutorService threads = Executors.newFixedThreadPool(options.cores())) {
-      modules.forEach(each -> each.startCommittedSuite(whole, threads));
+      modules.forEach(each -> each.earlier.startCommittedSuite(whole, threads));
       // A check reads the sources meanwhile, unless that writes wrappers which suites compile.
       if (options.writesSuites() || Files.exists(layout.resolve("generated/linked"))) {
-        modules.forEach(CModule::judged);
+        modules.forEach(it -> it.earlier.judged());
       }
       return runJob(options.after(whole.elapsedMillis() - ownTestsMillis, user::note), whole);
     }

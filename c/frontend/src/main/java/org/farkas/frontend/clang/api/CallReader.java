@@ -20,11 +20,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.api.CallForm.Plain;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Kind;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
@@ -119,12 +119,12 @@ record CallReader(TranslationUnit unit, ValueReader values) {
         constructs
             ? values.object("", place.owner().orElseThrow(), Passing.CONSTRUCTION, false)
             : values.result(CppTypes.result(function));
-    Optional<String> form =
+    Optional<CallForm> form =
         constructs
             ? Optional.of(
-                !arguments.isEmpty()
-                    ? list(0, parameters.size())
-                    : clang_CXXMethod_isDefaulted(function) != 0 ? "{}" : "")
+                arguments.isEmpty() && clang_CXXMethod_isDefaulted(function) != 0
+                    ? Plain.BRACES
+                    : Plain.PARENTHESES)
             : form(function, isMethod, parameters.size(), result);
     int count = CppTypes.parameters(function).size();
     return form.map(
@@ -144,38 +144,32 @@ record CallReader(TranslationUnit unit, ValueReader values) {
                                     && CppTypes.parameters(other).size() == count)));
   }
 
-  private static String list(int from, int to) {
-    return IntStream.range(from, to)
-        .mapToObj(i -> "$" + i)
-        .collect(Collectors.joining(", ", "(", ")"));
-  }
-
-  private static Optional<String> form(
+  private static Optional<CallForm> form(
       CXCursor function, boolean isMethod, int count, Value result) {
     String name = Cursors.name(function);
     if (function.kind() == CXCursor_ConversionFunction) {
-      return Optional.of(
-              "static_cast<%s>($0)"
-                  .formatted(ValueReader.usual(CppNames.of(CppTypes.result(function)))))
+      String type = ValueReader.usual(CppNames.of(CppTypes.result(function)));
+      return Optional.<CallForm>of(new CallForm.Function("static_cast<" + type + ">"))
           .filter(_ -> !result.equals(Value.NOTHING));
     } else if (!name.matches("operator\\W+")) {
       return Optional.of(
-          ValueReader.usual(
-              isMethod
-                  ? "$0." + CppNames.member(function) + list(1, count)
-                  : CppNames.callee(function).replaceFirst("^::", "") + list(0, count)));
+          isMethod
+              ? new CallForm.Method(ValueReader.usual(CppNames.member(function)))
+              : new CallForm.Function(
+                  ValueReader.usual(CppNames.callee(function).replaceFirst("^::", ""))));
     }
     String sign = name.substring("operator".length());
     return switch (sign) {
-      case "()" -> Optional.of("$0" + list(1, count));
-      case "[]" -> Optional.of("$0[$1]").filter(_ -> count == 2);
-      case "->" -> Optional.of("$0.operator->()");
+      case "()" -> Optional.of(Plain.INVOCATION);
+      case "[]" -> Optional.<CallForm>of(Plain.SUBSCRIPT).filter(_ -> count == 2);
+      case "->" -> Optional.of(new CallForm.Method(name));
       case "++", "--" ->
-          Optional.of(count == 1 ? sign + "$0" : "$0.operator" + sign + "($1)")
+          Optional.<CallForm>of(
+                  count == 1 ? new CallForm.Operator(sign) : new CallForm.Method(name))
               .filter(_ -> isMethod || count == 1);
       default ->
-          Optional.of(count == 1 ? sign + "$0" : "$0 " + sign + " $1")
-              .filter(it -> !it.equals("&$0"));
+          Optional.<CallForm>of(new CallForm.Operator(sign))
+              .filter(_ -> count > 1 || !sign.equals("&"));
     };
   }
 }

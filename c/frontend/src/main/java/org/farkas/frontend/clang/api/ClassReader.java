@@ -127,10 +127,6 @@ final class ClassReader {
     return written(type).stream().filter(it -> it.kind() == kind).map(AstNode::cursor);
   }
 
-  List<CXCursor> fields(CXType type) {
-    return unit.fields(type);
-  }
-
   boolean declaresConstructor(CXType type) {
     return written(type).stream().anyMatch(it -> constructs(it.cursor()));
   }

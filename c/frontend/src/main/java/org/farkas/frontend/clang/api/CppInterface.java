@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.farkas.base.ContentHash;
 import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
@@ -87,15 +88,13 @@ public record CppInterface(
    * One kind of step.
    *
    * @param name qualified, without template arguments
-   * @param form the expression, with {@code $0} for the first parameter; of a constructor, what
-   *     follows the variable's name
    * @param overloaded whether the types of the arguments choose the function
    * @param hasMutableTwin whether only a constant object chooses this method
    */
   public record Call(
       String name,
       Kind kind,
-      String form,
+      CallForm form,
       List<Value> parameters,
       Value result,
       boolean overloaded,
@@ -103,17 +102,17 @@ public record CppInterface(
     /** The name of the parameter of a method that stands for its object. */
     public static final String RECEIVER = "this";
 
-    static Call helper(String name, String form, Value result, Value... parameters) {
+    static Call helper(String name, CallForm form, Value result, Value... parameters) {
       return new Call(name, Kind.HELPER, form, List.of(parameters), result, true, false);
     }
 
-    static Call setUp(String name, String form, Value result, Value... parameters) {
+    static Call setUp(String name, CallForm form, Value result, Value... parameters) {
       return new Call(name, Kind.SET_UP, form, List.of(parameters), result, true, false);
     }
 
     /** Whether it is a {@code new} expression, whose result is never null. */
     public boolean allocates() {
-      return form.startsWith("new ");
+      return form instanceof CallForm.Allocation;
     }
 
     public boolean isMethod() {
@@ -126,8 +125,14 @@ public record CppInterface(
 
     /** Tells it from other calls of the same name. */
     public String overload() {
+      List<CallForm.Operand> numbered =
+          IntStream.range(0, parameters.size())
+              .mapToObj(i -> new CallForm.Operand("$" + i))
+              .toList();
       return new ContentHash()
-          .add(form + (result.passing() == Passing.CONSTRUCTION ? result.spelling() : ""))
+          .add(
+              form.text(numbered)
+                  + (result.passing() == Passing.CONSTRUCTION ? result.spelling() : ""))
           .add(
               parameters.stream()
                   .map(it -> it.spelling() + it.passing() + it.isConstant())

@@ -13,12 +13,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.api.CallForm.Plain;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Kind;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
 import org.farkas.frontend.clang.api.CppInterface.Value;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.source.CType;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
 /** The steps that call no function of the library: members, stores, fakes, new and delete. */
 @NullMarked
 record HelperCalls(
+    TranslationUnit unit,
     ValueReader values,
     ClassReader members,
     List<Call> calls,
@@ -37,7 +40,7 @@ record HelperCalls(
   void addField(CXType owner, CXCursor field) {
     CXType type = CppTypes.of(field);
     String name = CppNames.qualified(field);
-    String form = "$0." + Cursors.name(field);
+    CallForm form = new CallForm.Field(Cursors.name(field));
     Value value = values.result(type);
     if (value.type() instanceof CType.Pointer) {
       calls.add(
@@ -57,7 +60,7 @@ record HelperCalls(
                   calls.add(
                       Call.setUp(
                           name,
-                          form + " = $1",
+                          new CallForm.Assignment(form),
                           Value.NOTHING,
                           values.object(Call.RECEIVER, owner, Passing.REFERENCE, false),
                           it)));
@@ -73,7 +76,7 @@ record HelperCalls(
         || members.isPolymorphic(type)) {
       return List.of();
     }
-    List<CXCursor> fields = members.fields(type);
+    List<CXCursor> fields = unit.fields(type);
     List<Value> numbers =
         fields.stream()
             .filter(it -> ValueReader.isOpen(it) && values.number(CppTypes.of(it)).isPresent())
@@ -89,7 +92,7 @@ record HelperCalls(
       calls.add(
           Call.setUp(
               name,
-              "{" + StandardTypes.listed(numbers.size()) + "}",
+              Plain.BRACES,
               values.object("", type, Passing.CONSTRUCTION, false),
               numbers.toArray(Value[]::new)));
     }
@@ -101,7 +104,7 @@ record HelperCalls(
     if (result.kind() != CXType_LValueReference
         || CTypeReader.constant(target)
         || !method.isMethod()
-        || !method.form().matches("\\$0[.(\\[].*")
+        || !method.form().isPostfixCall()
         || method.parameters().getFirst().spelling().equals(ValueReader.spelled(target))
         || (values.number(target).isEmpty() && numbersOf(target).isEmpty())) {
       return;
@@ -113,7 +116,7 @@ record HelperCalls(
                 calls.add(
                     Call.setUp(
                         method.name(),
-                        method.form() + " = $" + method.parameters().size(),
+                        new CallForm.Assignment(method.form()),
                         Value.NOTHING,
                         Stream.concat(method.parameters().stream(), Stream.of(it))
                             .toArray(Value[]::new))));
@@ -149,9 +152,10 @@ record HelperCalls(
               classes.put(
                   name,
                   new CppInterface.Type(values.record(name), bases, true, "", Set.of(), text));
-              calls.add(Call.helper(name, "", made));
+              calls.add(Call.helper(name, Plain.PARENTHESES, made));
               calls.add(
-                  Call.helper(name, "($0)", made, ValueReader.number("answer", CType.Int.INT)));
+                  Call.helper(
+                      name, Plain.PARENTHESES, made, ValueReader.number("answer", CType.Int.INT)));
             });
   }
 
@@ -170,7 +174,7 @@ record HelperCalls(
                       new Call(
                           it.name(),
                           Kind.HELPER,
-                          "new " + name + it.form(),
+                          new CallForm.Allocation(name, it.form()),
                           it.parameters(),
                           pointer,
                           it.overloaded(),
@@ -183,7 +187,7 @@ record HelperCalls(
           new Call(
               "delete",
               Kind.RELEASE,
-              "delete $0",
+              Plain.DELETION,
               List.of(pointer.named("object")),
               Value.NOTHING,
               false,

@@ -1,24 +1,10 @@
 package org.farkas.frontend.clang.api;
 
-import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
-import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
-import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplatePartialSpecialization;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
-import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
-import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
-import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
-import static org.bytedeco.llvm.global.clang.CXCursor_TypeAliasDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_TypedefDecl;
-import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isFunctionInlined;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
-import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,11 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -39,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
-import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.HeaderDeclarations;
+import org.farkas.frontend.clang.api.CallForm.Plain;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
 import org.farkas.frontend.clang.api.CppInterface.Value;
@@ -62,8 +46,6 @@ public final class InterfaceReader {
   private static final int MAX_READINGS = 4;
 
   private static final int MAX_CLASSES = 400;
-  private static final int MAX_INSTANCES = 4;
-  private static final String INTERNAL = "(?i)_*(details?|internals?|impl|priv(ate)?|std)_*|";
   private static final List<String> STANDARD_EXCEPTIONS =
       Stream.of(
               "out_of_range",
@@ -79,39 +61,29 @@ public final class InterfaceReader {
           .toList();
 
   private final TranslationUnit unit;
-  private final Predicate<Path> isPublic;
   private final Predicate<Path> isOwn;
   private final TemplateProbes probes;
   private final ClassReader members;
   private final ValueReader values;
   private final CallReader reader;
   private final HelperCalls helpers;
+  private final PublicDeclarations declarations;
   private final List<Call> calls = new ArrayList<>();
   private final SequencedMap<String, CppInterface.Type> classes = new LinkedHashMap<>();
-  private final SequencedMap<String, List<CXCursor>> functions = new LinkedHashMap<>();
-
-  /** The classes with a public alias. Callers use them even if their namespace is internal. */
-  private final Set<String> aliased = new HashSet<>();
-
-  private final List<CXCursor> internalOperators = new ArrayList<>();
-  private final Set<Path> definers;
-  private final Map<String, Path> realPaths = new HashMap<>();
 
   private InterfaceReader(
       TranslationUnit unit,
       Predicate<Path> isPublic,
       Predicate<Path> isOwn,
-      TemplateProbes probes,
-      Set<Path> definers) {
-    this.isOwn = isOwn;
-    this.definers = definers;
+      TemplateProbes probes) {
+    this.isOwn = isPublic.or(isOwn);
     this.unit = unit;
-    this.isPublic = isPublic;
     this.probes = probes;
     this.members = new ClassReader(unit, probes);
     this.values = new ValueReader(unit, members::isMoveOnly);
     this.reader = new CallReader(unit, values);
-    this.helpers = new HelperCalls(values, members, calls, classes);
+    this.helpers = new HelperCalls(unit, values, members, calls, classes);
+    this.declarations = new PublicDeclarations(unit, isPublic, probes, values);
   }
 
   /**
@@ -148,11 +120,15 @@ public final class InterfaceReader {
               Language.CPP,
               flags,
               /* withBodies= */ reading == 1,
-              unit ->
-                  new Result(
-                      new InterfaceReader(unit, isPublic, isOwn, probes, definers).read(),
-                      unit.firstError().filter(_ -> asked == 0).map(it -> it.text()),
-                      definers));
+              unit -> {
+                InterfaceReader reader = new InterfaceReader(unit, isPublic, isOwn, probes);
+                CppInterface declared = reader.read();
+                definers.addAll(reader.declarations.definers);
+                return new Result(
+                    declared,
+                    unit.firstError().filter(_ -> asked == 0).map(it -> it.text()),
+                    definers);
+              });
       if (result.error.isPresent() || probes.count() == asked || reading == MAX_READINGS) {
         return result;
       }
@@ -164,11 +140,7 @@ public final class InterfaceReader {
     top.stream()
         .filter(it -> it.spelling().equals(TemplateProbes.NAMESPACE))
         .forEach(it -> probes.take(it.children()));
-    top.forEach(this::visit);
-    functions.values().forEach(all -> all.forEach(it -> add(it, Optional.empty(), all)));
-    internalOperators.stream()
-        .filter(it -> isInPublicHeader(it) && takesAliasedClass(it))
-        .forEach(it -> add(it, Optional.empty(), List.of(it)));
+    declarations.read(top).forEach(all -> all.forEach(it -> add(it, Optional.empty(), all)));
     StandardTypes standard = new StandardTypes(values, calls, classes);
     for (int i = 0; i < Math.min(values.met.size(), MAX_CLASSES); i++) {
       CXType each = values.met.get(i);
@@ -201,117 +173,6 @@ public final class InterfaceReader {
         top.stream().map(AstNode::spelling).collect(Collectors.toSet()));
   }
 
-  private boolean takesAliasedClass(CXCursor function) {
-    return CppTypes.parameters(function).stream()
-        .map(CppTypes::referred)
-        .anyMatch(it -> aliased.contains(ValueReader.spelled(it)));
-  }
-
-  private boolean isInPublicHeader(CXCursor declaration) {
-    return isIn(declaration, isPublic);
-  }
-
-  private boolean isIn(CXCursor declaration, Predicate<Path> headers) {
-    String file = unit.fileLocation(new AstNode(unit, declaration, null, 0).location()).file();
-    return !file.isEmpty()
-        && headers.test(realPaths.computeIfAbsent(file, it -> ProjectFiles.real(Path.of(it))));
-  }
-
-  private void visit(AstNode node) {
-    CXCursor cursor = node.cursor();
-    if (Cursors.inSystemHeader(cursor)) {
-      return;
-    } else if (node.kind() == CXCursor_Namespace || node.kind() == CXCursor_LinkageSpec) {
-      if (node.kind() == CXCursor_LinkageSpec
-          || !node.spelling().matches(INTERNAL + "|" + TemplateProbes.NAMESPACE)) {
-        if (node.kind() == CXCursor_Namespace) {
-          probes.namespaces.add(CppNames.qualified(cursor));
-        }
-        node.children().forEach(this::visit);
-      } else {
-        node.children().stream()
-            .filter(
-                it -> it.kind() == CXCursor_FunctionDecl && it.spelling().matches("operator\\W+"))
-            .forEach(it -> internalOperators.add(it.cursor()));
-      }
-      return;
-    } else if (!CppNames.isPublic(cursor) || !isInPublicHeader(cursor)) {
-      return;
-    }
-    if (Cursors.isFunction(node.kind())
-        && clang_isCursorDefinition(cursor) != 0
-        && clang_Cursor_isFunctionInlined(cursor) == 0
-        && clang_getCursorLinkage(cursor) == CXLinkage_External
-        && clang_getCursorSemanticParent(cursor).kind() != CXCursor_ClassTemplate
-        && clang_getCursorSemanticParent(cursor).kind()
-            != CXCursor_ClassTemplatePartialSpecialization) {
-      definers.add(ProjectFiles.real(Path.of(unit.fileLocation(node.location()).file())));
-    }
-    switch (node.kind()) {
-      case CXCursor_FunctionDecl, CXCursor_FunctionTemplate -> {
-        if (!isMember(cursor) && !node.spelling().equals("main")) {
-          functions.computeIfAbsent(CppNames.qualified(cursor), _ -> new ArrayList<>()).add(cursor);
-        }
-      }
-      case CXCursor_FriendDecl ->
-          node.children().stream()
-              .filter(it -> it.kind() == CXCursor_FunctionDecl)
-              .forEach(this::visit);
-      case CXCursor_TypedefDecl, CXCursor_TypeAliasDecl -> {
-        meet(CppTypes.of(cursor));
-        if (!isMember(cursor) && CppTypes.of(cursor).kind() == CXType_Record) {
-          aliased.add(ValueReader.spelled(CppTypes.of(cursor)));
-        }
-      }
-      case CXCursor_ClassTemplate -> instances(node).forEach(this::meet);
-      default -> {
-        if (CppNames.isClass(node.kind())
-            && clang_isCursorDefinition(cursor) != 0
-            // A specialisation is for the library's templates, unless a function names it.
-            && node.template().isEmpty()
-            // Only the compiler makes the promise of a coroutine.
-            && !node.spelling().equals("promise_type")) {
-          meet(CppTypes.of(cursor));
-          node.children().forEach(this::visit);
-        }
-      }
-    }
-  }
-
-  private static boolean isMember(CXCursor declaration) {
-    int scope = clang_getCursorSemanticParent(declaration).kind();
-    return CppNames.isClass(scope) || scope == CXCursor_ClassTemplate;
-  }
-
-  private void meet(CXType type) {
-    if (type.kind() == CXType_Record
-        && !Cursors.inSystemHeader(type)
-        && CppTypes.isSpellable(type)) {
-      values.object("", type, Passing.REFERENCE, false);
-    }
-  }
-
-  /** That with default arguments, and those of tests and examples; else one for numbers. */
-  private List<CXType> instances(AstNode template) {
-    if (clang_isCursorDefinition(template.cursor()) == 0) {
-      return List.of();
-    }
-    String name = "::" + CppNames.qualified(template.cursor());
-    List<CXType> used =
-        Stream.concat(Stream.of(""), probes.usedArguments(template.spelling()).stream())
-            .flatMap(it -> probes.type(name + "<" + it + ">").stream())
-            .limit(MAX_INSTANCES)
-            .toList();
-    // A template without methods is a trait, for which numbers may be no valid arguments.
-    List<CXType> usual =
-        Stream.of("<int>", "<int, int>")
-            .filter(
-                _ -> template.children().stream().anyMatch(it -> it.kind() == CXCursor_CXXMethod))
-            .flatMap(it -> probes.type(name + it).stream())
-            .toList();
-    return used.isEmpty() ? usual.stream().limit(1).toList() : used;
-  }
-
   private void add(CXCursor function, Optional<CXType> owner, List<CXCursor> overloads) {
     if (function.kind() != CXCursor_FunctionTemplate) {
       for (Call each : reader.of(function, new CallReader.Place(owner, overloads))) {
@@ -326,27 +187,15 @@ public final class InterfaceReader {
     }
   }
 
-  /** Whether callers make such objects, and do not only get them. */
-  private boolean isConstructible(CXType type) {
-    CXCursor declaration = clang_getTypeDeclaration(type);
-    return isInPublicHeader(declaration)
-        && members.isDestructible(type)
-        && !Cursors.name(declaration).equals("promise_type")
-        && (aliased.contains(ValueReader.spelled(type))
-            || Cursors.scopes(declaration).stream()
-                .noneMatch(
-                    it -> it.kind() == CXCursor_Namespace && Cursors.name(it).matches(INTERNAL)));
-  }
-
   private void addClass(CXType type) {
     String name = ValueReader.spelled(type);
     // The objects of a copied library are only passed on.
     List<CXCursor> all =
-        isIn(clang_getTypeDeclaration(type), isPublic.or(isOwn))
+        declarations.isIn(clang_getTypeDeclaration(type), isOwn)
             ? members.functions(type)
             : List.of();
     List<CXType> bases = members.lineage(type).skip(1).filter(CppTypes::isSpellable).toList();
-    bases.forEach(this::meet);
+    bases.forEach(values::meet);
     classes.put(
         name,
         new CppInterface.Type(
@@ -356,7 +205,10 @@ public final class InterfaceReader {
             "",
             members.hides(type),
             ""));
-    boolean constructs = isConstructible(type) && !members.isAbstract(type);
+    boolean constructs =
+        declarations.isForCallers(type)
+            && members.isDestructible(type)
+            && !members.isAbstract(type);
     for (CXCursor each : all) {
       boolean isConstructor = ClassReader.constructs(each);
       if (each.kind() != CXCursor_Destructor && (constructs || !isConstructor)) {
@@ -375,18 +227,18 @@ public final class InterfaceReader {
     Value made = values.object("", type, Passing.CONSTRUCTION, false);
     if (constructs && clang_Type_getSizeOf(type) > 0 && !members.declaresConstructor(type)) {
       String qualified = CppNames.qualified(clang_getTypeDeclaration(type));
-      calls.add(Call.helper(qualified, "{}", made));
+      calls.add(Call.helper(qualified, Plain.BRACES, made));
       helpers.addAggregate(type, qualified);
     }
     if (members.bases(type).stream().anyMatch(InterfaceReader::isException)) {
       calls.add(
           Call.helper(
               "std::exception::what",
-              "$0.what()",
+              new CallForm.Method("what"),
               new Value("", ValueReader.text("").type(), Passing.PLAIN, "const char *"),
               values.object(Call.RECEIVER, type, Passing.REFERENCE, true)));
     }
-    members.fields(type).stream()
+    unit.fields(type).stream()
         .filter(ValueReader::isOpen)
         .forEach(it -> helpers.addField(type, it));
   }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.api.CallForm.Plain;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
 import org.farkas.frontend.clang.api.CppInterface.Value;
@@ -58,11 +58,11 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
                   ? clang_getPointeeType(type)
                   : CppTypes.argument(type, 0),
               values)
-          .forEach(it -> construct(name, "(" + it + ")", List.of()));
+          .forEach(it -> construct(name, new CallForm.Lambda(it), List.of()));
     } else if (CppTypes.isOwner(type)) {
       addOwner(name, CppTypes.argument(type, 0));
     } else if (CppTypes.text(type).isPresent()) {
-      construct(name, "($0)", values.literal("text", type).stream().toList());
+      construct(name, Plain.PARENTHESES, values.literal("text", type).stream().toList());
     } else if (template.matches(String.join("|", SEQUENCE, SET, CppTypes.MAP, "std::array"))) {
       addContainer(name, type);
     } else {
@@ -86,7 +86,7 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
         name, new CppInterface.Type(values.record(name), bases, false, text, Set.of(), ""));
   }
 
-  private void construct(String type, String form, List<Value> parameters) {
+  private void construct(String type, CallForm form, List<Value> parameters) {
     calls.add(
         Call.setUp(
             type.replaceFirst("<.*", "").replaceFirst(".*\\(.*", "callback"),
@@ -95,7 +95,11 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
             parameters.toArray(Value[]::new)));
   }
 
-  private void method(String type, String name, String form, Value result, List<Value> arguments) {
+  private void method(String type, String name, Value result, List<Value> arguments) {
+    add(type, name, new CallForm.Method(name), result, arguments);
+  }
+
+  private void add(String type, String name, CallForm form, Value result, List<Value> arguments) {
     List<Value> all = new ArrayList<>(arguments);
     all.addFirst(values.object(Call.RECEIVER, type, Passing.REFERENCE, arguments.isEmpty()));
     String qualified = type.replaceFirst("<.*", "") + "::" + name;
@@ -106,13 +110,17 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
             : Call.setUp(qualified, form, result, parameters));
   }
 
+  private void part(String type, String getter, CXType part) {
+    part(type, getter, new CallForm.Method(getter), part);
+  }
+
   /** Reads a part of a constant object. */
-  private void part(String type, String name, String form, CXType part) {
+  private void part(String type, String name, CallForm form, CXType part) {
     Value result = values.result(part);
     if (result.passing() == Passing.COPY) {
       result = values.object("", part, Passing.REFERENCE, true);
     }
-    method(type, name, form, result, List.of());
+    add(type, name, form, result, List.of());
   }
 
   /** Empty if one of them cannot be passed. */
@@ -123,10 +131,6 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
             .flatMap(i -> values.parameter("value" + (i + 1), types.get(i)).stream())
             .toList();
     return Optional.of(all).filter(_ -> all.size() == types.size());
-  }
-
-  static String listed(int count) {
-    return IntStream.range(0, count).mapToObj(i -> "$" + i).collect(Collectors.joining(", "));
   }
 
   private void addStreams() {
@@ -143,33 +147,33 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     define("std::ostringstream", "$0.str()", List.of("std::ostream"));
     define(
         "std::stringstream", "$0.str()", List.of("std::istream", "std::ostream", "std::iostream"));
-    construct("std::istringstream", "($0)", List.of(ValueReader.text("text")));
-    construct("std::ostringstream", "", List.of());
-    construct("std::stringstream", "", List.of());
+    construct("std::istringstream", Plain.PARENTHESES, List.of(ValueReader.text("text")));
+    construct("std::ostringstream", Plain.PARENTHESES, List.of());
+    construct("std::stringstream", Plain.PARENTHESES, List.of());
   }
 
   /** The search finds out whether the pointer may own the object. */
   private void addOwner(String name, CXType target) {
-    construct(name, "", List.of());
+    construct(name, Plain.PARENTHESES, List.of());
     Value object = values.result(target);
     if (object.passing() == Passing.COPY) {
       Value pointer = values.object("", target, Passing.POINTER, CTypeReader.constant(target));
-      construct(name, "($0)", List.of(pointer.named("object")));
-      method(name, "get", "$0.get()", pointer, List.of());
+      construct(name, Plain.PARENTHESES, List.of(pointer.named("object")));
+      method(name, "get", pointer, List.of());
     }
   }
 
   private void addContainer(String name, CXType type) {
     String template = CppTypes.template(type);
     boolean isArray = template.equals("std::array");
-    construct(name, isArray ? "{}" : "", List.of());
+    construct(name, isArray ? Plain.BRACES : Plain.PARENTHESES, List.of());
     Optional<Value> literal = values.literal("values", type);
-    literal.ifPresent(it -> construct(name, "($0)", List.of(it)));
+    literal.ifPresent(it -> construct(name, Plain.PARENTHESES, List.of(it)));
     if (!isPrintable(type)) {
-      method(name, "size", "$0.size()", ValueReader.number("", SIZE), List.of());
+      method(name, "size", ValueReader.number("", SIZE), List.of());
       if (isArray || template.matches(SEQUENCE)) {
-        part(name, "front", "$0.front()", CppTypes.argument(type, 0));
-        part(name, "back", "$0.back()", CppTypes.argument(type, 0));
+        part(name, "front", CppTypes.argument(type, 0));
+        part(name, "back", CppTypes.argument(type, 0));
       }
     }
     if (isArray || literal.isPresent()) {
@@ -179,13 +183,12 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     arguments(CppTypes.item(type))
         .ifPresent(
             item -> {
-              String form = "$0.%s(%s)".formatted(adds, item.size() == 1 ? "$1" : "$1, $2");
-              method(name, adds, form, Value.NOTHING, item);
+              method(name, adds, Value.NOTHING, item);
               for (int count = 1;
                   count <= 4 && item.size() == 1 && item.getFirst().passing() != Passing.MOVE;
                   count++) {
                 arguments(Collections.nCopies(count, CppTypes.argument(type, 0)))
-                    .ifPresent(it -> construct(name, "{" + listed(it.size()) + "}", it));
+                    .ifPresent(it -> construct(name, Plain.BRACES, it));
               }
             });
   }
@@ -194,32 +197,31 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     List<CXType> parts = CppTypes.components(type);
     String template = CppTypes.template(type);
     if (template.equals("std::variant")) {
-      parts.forEach(it -> arguments(List.of(it)).ifPresent(one -> construct(name, "($0)", one)));
-      method(name, "index", "$0.index()", ValueReader.number("", SIZE), List.of());
+      parts.forEach(
+          it -> arguments(List.of(it)).ifPresent(one -> construct(name, Plain.PARENTHESES, one)));
+      method(name, "index", ValueReader.number("", SIZE), List.of());
       return;
     }
-    arguments(parts).ifPresent(it -> construct(name, "(" + listed(it.size()) + ")", it));
+    arguments(parts).ifPresent(it -> construct(name, Plain.PARENTHESES, it));
     switch (template) {
       case "std::optional" -> {
-        construct(name, "", List.of());
-        method(name, "has_value", "$0.has_value()", ValueReader.number("", BOOL), List.of());
-        part(name, "value", "*$0", parts.getFirst());
+        construct(name, Plain.PARENTHESES, List.of());
+        method(name, "has_value", ValueReader.number("", BOOL), List.of());
+        part(name, "value", new CallForm.Operator("*"), parts.getFirst());
       }
-      case "std::chrono::duration" -> part(name, "count", "$0.count()", parts.getFirst());
+      case "std::chrono::duration" -> part(name, "count", parts.getFirst());
       case "std::chrono::time_point" ->
-          method(
-              name,
-              "time_since_epoch",
-              "$0.time_since_epoch()",
-              values.result(parts.getFirst()),
-              List.of());
+          method(name, "time_since_epoch", values.result(parts.getFirst()), List.of());
       case "std::complex" -> {
-        part(name, "real", "$0.real()", parts.getFirst());
-        part(name, "imag", "$0.imag()", parts.getFirst());
+        part(name, "real", parts.getFirst());
+        part(name, "imag", parts.getFirst());
       }
       default ->
           IntStream.range(0, parts.size())
-              .forEach(i -> part(name, "get", "std::get<%d>($0)".formatted(i), parts.get(i)));
+              .forEach(
+                  i ->
+                      part(
+                          name, "get", new CallForm.Function("std::get<" + i + ">"), parts.get(i)));
     }
   }
 }

@@ -97,6 +97,15 @@ final class ValueReader {
     return object(name, spelled(type), passing, constant);
   }
 
+  /** Notes a class of the project that tests can name. */
+  void meet(CXType type) {
+    if (type.kind() == CXType_Record
+        && !Cursors.inSystemHeader(type)
+        && CppTypes.isSpellable(type)) {
+      object("", type, Passing.REFERENCE, false);
+    }
+  }
+
   CType.Record record(String type) {
     return records.getOrDefault(type, new CType.Record(type, false));
   }

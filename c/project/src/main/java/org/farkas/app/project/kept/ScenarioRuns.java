@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.farkas.app.committed.ApiChanges;
 import org.farkas.app.committed.Signature;
 import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.project.legacy.FirstEditionTests;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredEntries;
 import org.farkas.base.Budget;
@@ -27,6 +28,7 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.SeedFit;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the committed scenarios of a module on the code as it is now. Safe for several threads. */
 @NullMarked
@@ -43,6 +45,9 @@ final class ScenarioRuns {
   private final ModuleCode code;
   private final Declarations declarations;
   private final Budget whole;
+
+  /** For the tests that were stored before scenarios, by their names. */
+  private @Nullable Map<String, Scenario> converted;
 
   ScenarioRuns(ModuleCode code, Declarations declarations, Budget whole) {
     this.code = code;
@@ -122,6 +127,16 @@ final class ScenarioRuns {
     }
   }
 
+  private synchronized Optional<Scenario> converted(String test) {
+    if (converted == null) {
+      converted =
+          FirstEditionTests.scenarios(
+              code.layout().resolve(ProjectLayout.module(code.source().name())),
+              code.engine().request());
+    }
+    return Optional.ofNullable(converted.get(test));
+  }
+
   /** Cached inputs are preferred, because searches can vary more of them. */
   private Map<String, InputVector> inputs(SuiteRecord.Section section) {
     String function = section.function().name();
@@ -142,7 +157,7 @@ final class ScenarioRuns {
     SourceModel source = code.engine().source();
     Map<String, InputVector> tests = new LinkedHashMap<>();
     for (SuiteRecord.Entry entry : section.entries()) {
-      Optional<Scenario> scenario = scenario(section, entry);
+      Optional<Scenario> scenario = scenario(section, entry).or(() -> converted(entry.name()));
       Optional<String> id = scenario.map(Scenario::id);
       Optional<InputVector> inputs =
           Optional.ofNullable(cached.get(id.orElse(entry.name())))

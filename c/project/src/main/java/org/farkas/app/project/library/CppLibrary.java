@@ -28,6 +28,7 @@ import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.frontend.clang.instrument.HitMarks;
+import org.farkas.job.Suggestions;
 import org.farkas.library.api.CppCallOrders;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.UsageExamples;
@@ -108,6 +109,13 @@ final class CppLibrary extends OpenLibrary {
       this.thunks =
           ThunkObject.compile(
               declared.without(restricted(declared)), examples, headers(), context.newFolder());
+      if (!thunks.lostClasses().isEmpty()) {
+        context
+            .user()
+            .note(
+                "warning: test_%s calls no method of %s, because too many of them do not compile; --verbose shows why"
+                    .formatted(unit, Suggestions.listing(List.copyOf(thunks.lostClasses()))));
+      }
       List<LibraryObject> objects =
           Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
               .toList();

@@ -96,8 +96,8 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
             300 + forMutants,
             library
                 .trialCosts()
-                .map(it -> new LibrarySearch.Deadline(mostMillis, it.millisPerTest()))
-                .orElse(LibrarySearch.Deadline.NONE)),
+                .map(it -> new LibrarySearch.Allowance(mostMillis, it.millisPerTest()))
+                .orElse(LibrarySearch.Allowance.UNLIMITED)),
         slots(),
         wanted,
         mutants,
@@ -125,7 +125,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
   /** Without time for a search, the engine prints what each seed shows. */
   LibrarySearch.Request replay(List<Scenario> scenarios) {
     return new LibrarySearch.Request(
-        new LibrarySearch.Limits(0, 1, true, 0, 0, 0, 0, LibrarySearch.Deadline.NONE),
+        new LibrarySearch.Limits(0, 1, true, 0, 0, 0, 0, LibrarySearch.Allowance.UNLIMITED),
         slots(),
         new BitSet(),
         new BitSet(),

@@ -30,7 +30,8 @@ public final class StoredEntries {
         .toList();
   }
 
-  static Stream<StoredSuite> suites(Path moduleFolder) {
+  /** The tests of all its functions. */
+  public static Stream<StoredSuite> suites(Path moduleFolder) {
     return ResultFolders.in(moduleFolder).stream().flatMap(function -> read(function).stream());
   }
 

@@ -7,7 +7,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
-import static org.bytedeco.llvm.global.clang.CXType_NullPtr;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
@@ -30,7 +29,6 @@ import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
-import org.farkas.frontend.clang.cpp.declared.EigenTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.jspecify.annotations.NullMarked;
@@ -188,7 +186,8 @@ public final class StubValues {
       return pointer(type, name, false);
     }
     if (type.kind() != CXType_Record) {
-      return returning(source().flatMap(it -> enumerator(type, name, it)).orElse(zero(type)));
+      return returning(
+          source().flatMap(it -> enumerator(type, name, it)).orElse(ZeroValues.of(type)));
     }
     return source()
         .flatMap(from -> new StubLibraryValues(this, file, from, type, name).statements())
@@ -196,7 +195,7 @@ public final class StubValues {
             () ->
                 file.classes().isUsers(type) && plain.isEmpty()
                     ? objects.value(type, name)
-                    : returning(zero(type)));
+                    : returning(ZeroValues.of(type)));
   }
 
   /** Tests cannot name a private enumeration, so they plan the number of an enumerator. */
@@ -220,24 +219,6 @@ public final class StubValues {
     return CppTypes.declarable(clang_getUnqualifiedType(type));
   }
 
-  private static String zero(CXType type) {
-    String name = CppNames.unqualified(type);
-    return switch (type.kind()) {
-      case CXType_Record -> EigenTypes.zero(type).orElse(name + initialiser(type));
-      case CXType_Pointer, CXType_NullPtr -> "static_cast<%s>(nullptr)".formatted(name);
-      default -> name.equals("int") ? "0" : "static_cast<%s>(0)".formatted(name);
-    };
-  }
-
-  /** Some common classes of the standard library have no default constructor. */
-  private static String initialiser(CXType type) {
-    return switch (CppNames.unqualified(type)) {
-      case "std::type_index" -> "{typeid(void)}";
-      case "std::basic_ostream<char>", "std::basic_istream<char>" -> "{nullptr}";
-      default -> EigenTypes.zero(type).map(" = "::concat).orElse("{}");
-    };
-  }
-
   private static Optional<String> returning(String expression) {
     return Optional.of("return %s;".formatted(expression));
   }
@@ -256,7 +237,9 @@ public final class StubValues {
         || (file.types().read(target).filter(StubPlan::isResult).isEmpty()
             && target.kind() != CXType_Pointer
             && !StubLibraryValues.has(target))) {
-      object = Optional.of("static %sobject%s;".formatted(declarable(target), initialiser(target)));
+      object =
+          Optional.of(
+              "static %sobject%s;".formatted(declarable(target), ZeroValues.initialiser(target)));
     } else {
       object =
           expression(target, name)
@@ -272,7 +255,7 @@ public final class StubValues {
    * @param owned whether the caller gets to delete the object
    */
   public Optional<String> pointer(CXType type, String name, boolean owned) {
-    Optional<String> none = returning(zero(type));
+    Optional<String> none = returning(ZeroValues.of(type));
     Optional<PlannedValues> from = source();
     if (from.isEmpty()) {
       return none;
