@@ -54,7 +54,6 @@ final class FuzzedInputs {
   private static final int MAX_PLANNED_CALLS = 128;
 
   private final UnitTask task;
-  private final SelectorValues selectors;
   private final SeedVectors guesses;
   private final FormatBuilder builder = new FormatBuilder();
   private final Set<String> numberStubs = new HashSet<>();
@@ -75,7 +74,6 @@ final class FuzzedInputs {
    */
   FuzzedInputs(UnitTask task, boolean withoutCalls) {
     this.task = task;
-    this.selectors = new SelectorValues(task.function());
     ShapeGuess guess = shape(task);
     InputLayout layout = task.layout(guess);
     this.guesses = SeedVectors.of(task, guess, task.seed() + 1);
@@ -277,9 +275,7 @@ final class FuzzedInputs {
     } else if (arguments.filter(each -> each.count().id() == object.id()).isPresent()) {
       range = Optional.of(range(0, arguments.orElseThrow().strings().count() - 1));
     }
-    return addresses.contains(cell.path())
-        ? Optional.empty()
-        : CellNumbers.of(cell, range).map(each -> selectors.applied(object, each));
+    return addresses.contains(cell.path()) ? Optional.empty() : CellNumbers.of(cell, range);
   }
 
   /** The numbers between the least and the greatest result that a summary allows. */
