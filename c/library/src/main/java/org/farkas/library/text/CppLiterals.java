@@ -68,10 +68,11 @@ final class CppLiterals {
 
   /** A string or view, which may hold NUL. */
   static String string(String data, String type, boolean exact) {
-    String literal = ValueText.string(data);
-    if (data.indexOf(0) >= 0) {
-      return "%s(%s, %d)".formatted(type, literal, data.length());
-    }
-    return exact ? type + "(" + literal + ")" : literal;
+    return exact || data.indexOf(0) >= 0 ? type + stringArguments(data) : ValueText.string(data);
+  }
+
+  /** The arguments of its constructor, in parentheses. */
+  static String stringArguments(String data) {
+    return "(" + ValueText.string(data) + (data.indexOf(0) >= 0 ? ", " + data.length() : "") + ")";
   }
 }

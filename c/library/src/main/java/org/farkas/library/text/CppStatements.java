@@ -113,8 +113,10 @@ public final class CppStatements {
     List<Operand> arguments = new ArrayList<>();
     for (ApiParameter each : operation.parameters()) {
       ScenarioValue value = step.arguments().getOrDefault(each.name(), new ScenarioValue.Null());
-      if (isListed(call) && isLiteral(value)) {
-        return list(each, value);
+      if (copiesLiteral(call) && isLiteral(value)) {
+        return each.cpp().orElseThrow().passing() == Passing.ELEMENTS
+            ? list(each, value)
+            : CppLiterals.stringArguments(LibraryTest.contents(value));
       }
       arguments.add(
           each.role() == Role.END && value instanceof ScenarioValue.Scalar(String offset)
@@ -124,12 +126,13 @@ public final class CppStatements {
     return call.form().text(arguments);
   }
 
-  /** A container that is made from a list of numbers needs no second container as its argument. */
-  private static boolean isListed(Call call) {
+  /** A string or container that is made from a literal needs no second one as its argument. */
+  private static boolean copiesLiteral(Call call) {
     return call.kind() == CppInterface.Kind.SET_UP
         && call.form() == CallForm.Plain.PARENTHESES
         && call.parameters().size() == 1
-        && call.parameters().getFirst().passing() == Passing.ELEMENTS
+        && List.of(Passing.ELEMENTS, Passing.STRING)
+            .contains(call.parameters().getFirst().passing())
         && call.parameters().getFirst().spelling().equals(call.result().spelling());
   }
 

@@ -181,6 +181,18 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
   }
 
   private static String thunk(Call call) {
+    Value result = call.result();
+    boolean isStandard =
+        result.objectClass().filter(it -> it.startsWith("std::")).isPresent()
+            && (result.passing() == Passing.COPY || result.passing() == Passing.REFERENCE);
+    return storedResult(call)
+        + (isStandard
+            ? " farkas_note_size(*(const %s *)farkas_out->pointer, 0);"
+                .formatted(CppSupport.declarable(result.spelling()))
+            : "");
+  }
+
+  private static String storedResult(Call call) {
     String value = expression(call);
     Value result = call.result();
     String type = CppSupport.declarable(result.spelling());

@@ -58,7 +58,7 @@ enum { output = 1 };
 
 static struct {
   void (*destructor)(void *);
-  int thrown, text_size;
+  int thrown, is_empty, text_size;
   const char *text;
 } farkas_extra;
 static long farkas_lengths[32];

@@ -45,7 +45,7 @@ int _Unwind_RaiseException(void *exception) {
 /* The thunks leave here what is no result. See thunks.cpp. */
 struct {
   void (*destructor)(void *);
-  int thrown, text_size;
+  int thrown, is_empty, text_size;
   const char *text;
 } farkas_extra;
 

@@ -149,7 +149,7 @@ static int call(struct step *step, word *result) {
     }
     if (observing && i == 0) paint_stack();
     started_calls++;
-    farkas_extra.thrown = 0;
+    farkas_extra.thrown = farkas_extra.is_empty = 0;
     THUNKS[step->operation](values, result);
     if (farkas_extra.thrown && step->times > 1) fail(UNUSABLE, 0);
     same &= i == 0 || before.number == result->number;
@@ -256,7 +256,7 @@ static void run_step(struct step *step) {
   update_objects(step, result, failed || injected, freed_blocks > freed);
   take_result(step, result, same);
   if (!failed) measure_outputs(step, objects + old_objects);
-  if (!failed) farkas_note(step->operation << 8 | (RESULT + (result.number != 0 && same)));
+  if (!failed) farkas_note(step->operation << 8 | (RESULT + (result.number != 0 && same && !farkas_extra.is_empty)));
   if (observing) {
     for (int i = 0; i < object_count; i++) observe_object(&objects[i], step->releases || operation->sets_up);
     const char *calls = farkas_calls();

@@ -100,7 +100,7 @@ static int shown_by(const struct scenario *scenario, int at, uint64_t *sum) {
 }
 
 enum { OBSERVER_TRIES = 3, MAX_OBSERVERS = 4 };
-static int observer_at, observer_score, lacks_checks;
+static int observer_at, observer_score, lacks_checks, only_result;
 
 static int still_observes(struct scenario *scenario) {
   return execute(scenario, FIRST) && leaked_blocks() == 0 && shown_by(scenario, observer_at, &(uint64_t){0}) >= MIN(observer_score, 10);
@@ -155,9 +155,9 @@ static int rate_observer(const struct scenario *scenario, int key, const struct 
   }
   draft.count = key;
   insert_step(&draft, key, step)->releases = 1;
-  if (!execute(&draft, QUICK) || draft.count == key) return score > 1 ? 4 * score : 0;
+  if (!execute(&draft, QUICK) || draft.count == key) return score > 1 ? 4 * score : only_result;
   draft.steps[key].releases = 0;
-  return execute(&draft, FIRST) && (shown_by(&draft, key, &before), before != after) ? 4 * score + 8 : MAX(score / 4, lacks_checks);
+  return execute(&draft, FIRST) && (shown_by(&draft, key, &before), before != after) ? 4 * score + 8 : MAX(score / 4, lacks_checks || only_result);
 }
 
 static int is_subject(const struct object *object) {
@@ -175,7 +175,7 @@ static void add_observer(struct scenario *scenario, int key) {
   longer.count = body;
   if (!execute(&longer, QUICK)) return;
   for (struct object *each = objects + object_count; each-- > objects && count < COUNT(subjects);) {
-    if (is_subject(each)) subjects[count++] = *each;
+    if (is_subject(each) && (!only_result || (each->id == scenario->steps[key].id && each->part == RESULT))) subjects[count++] = *each;
   }
   for (int i = 0; i < OBSERVER_TRIES * count * operation_count && may_shrink(); i++) {
     struct operation *called = &operations[i / count % operation_count];
@@ -190,6 +190,17 @@ static void add_observer(struct scenario *scenario, int key) {
   still_holds = still_observes, observer_at = body, observer_score = shown_by(&longer, body, &(uint64_t){0});
   if (observer_score > 8) shrink_arguments(&longer, body);
   if (serves_purpose(&longer) && is_stable(&longer)) copy(scenario, &longer);
+}
+
+/* Whether the key step returns an object of a class that no later step takes. */
+static int ignores_result(const struct scenario *scenario, int key) {
+  const struct parameter *returned = parameter_of(&scenario->steps[key], RESULT);
+  for (const struct step *step = scenario->steps + key + 1; step < scenario->steps + body_size(scenario); step++) {
+    FOR_PARAMETERS(step) {
+      if (step->arguments[k].mode == MADE && step->arguments[k].from == scenario->steps[key].id) return 0;
+    }
+  }
+  return returned->role == OBJECT && types[returned->type].is_class;
 }
 
 static char line[1 << 20], *line_end = line;
@@ -285,6 +296,10 @@ static void polish_test(long work) {
     add_observer(&scenario, key);
     lacks_checks = 0, has_effect = observer_score > 0 && observer_score < 12;
   }
+  /* It is checked even if it is empty, or if other objects show more. */
+  only_result = key < body_size(&scenario) && ignores_result(&scenario, key);
+  if (only_result) shrink_limit = MAX(shrink_limit, unshared_work + WORK_PER_PICK), add_observer(&scenario, key);
+  only_result = 0;
   if (!ignores_addresses(&scenario) || !is_stable(&scenario)) return;
   note_hidden_effects(&scenario);
   print_test(&scenario, key, current - tests);

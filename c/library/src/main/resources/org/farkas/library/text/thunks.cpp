@@ -4,7 +4,7 @@ union farkas_word { long number; double real; void *pointer; };
 extern "C" {
 extern struct farkas_extra_results {
   void (*destructor)(void *);
-  int thrown, text_size;
+  int thrown, is_empty, text_size;
   const char *text;
 } farkas_extra;
 extern long farkas_lengths[];
@@ -28,6 +28,10 @@ template <typename T> T &&farkas_valid(T &&value) {
   if (std::is_lvalue_reference<T>::value) farkas_require(__builtin_addressof(value), sizeof value);
   return static_cast<T &&>(value);
 }
+
+/* The search wants a test in which a returned string or container has contents. */
+template <typename T> auto farkas_note_size(const T &result, int) -> decltype(void(result.empty())) { farkas_extra.is_empty = farkas_valid(result).empty(); }
+template <typename T> void farkas_note_size(const T &, long) {}
 
 /* It lies on the heap, where a use after the call is a fault. */
 template <typename T> struct farkas_temporary {
