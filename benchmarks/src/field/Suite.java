@@ -15,6 +15,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Suite(Path file) {
   private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  /** A library suite compiles all files of its library. */
+  private static final Duration BUILD_LIMIT = Duration.ofMinutes(15);
+
   private static final List<String> CLANG = List.of("CC=clang-19", "CXX=clang++-19");
 
   /** Counters are kept in the profile's file, so that a test may end its process in any way. */
@@ -110,7 +114,7 @@ public record Suite(Path file) {
     Command.run(folder, LIMIT, List.of("cp", "-R", delivered + "/.", ".")).require("cp");
     List<String> make = new ArrayList<>(List.of("make", "CLANG=clang-19", name));
     make.addAll(settings);
-    Command built = Command.run(folder, LIMIT, make);
+    Command built = Command.run(folder, BUILD_LIMIT, make);
     Command last = built.passed() ? run(folder.resolve(name), LIMIT, variables) : built;
     Files.writeString(folder.resolve("log.txt"), last.output());
     return new Trial(folder.resolve(name), last);

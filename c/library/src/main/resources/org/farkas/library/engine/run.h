@@ -114,6 +114,10 @@ static void make_arguments(struct step *step) {
     struct parameter *parameter = parameter_of(step, k);
     int partner = parameter->partner;
     if (step->times == 1 || parameter->domain != OPEN) argument->counted = 0;
+#ifdef FARKAS_CPP
+    /* A library may take an item for its handle, and call a method at that number. Only a misaligned one is a fault. */
+    if (argument->mode == ITEM && argument->value % 4 == 0) argument->value++;
+#endif
     if (partner >= 0 && (parameter->role == LENGTH || parameter->role == END || parameter->role == CELL)) {
       argument->value = elements[partner];
     }
