@@ -33,7 +33,7 @@ public final class FirstEditionTests {
   public static Map<String, Scenario> scenarios(Path moduleFolder, SourceRequest today) {
     List<StoredTest> tests =
         StoredEntries.suites(moduleFolder)
-            .filter(it -> it.cpp().edition() == Edition.FIRST)
+            .filter(it -> !it.cpp().has(Edition.Feature.REWRITABLE_TESTS))
             .flatMap(it -> it.tests().stream())
             .toList();
     Map<String, Scenario> scenarios = new HashMap<>();
