@@ -1,5 +1,5 @@
 // A static local that nothing writes has only its initial value.
-// options: --budget 30s
+// options: --budget 30s --calls 2
 // tier: all
 
 void use(int *);

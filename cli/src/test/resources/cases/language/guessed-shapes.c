@@ -1,6 +1,6 @@
 // A guess that answers the programs very question is no proof. A second call covers the targets of
 // the static locals.
-// options: --budget 30s
+// options: --budget 30s --calls 2
 // tier: all
 
 unsigned long strlen(const char *);

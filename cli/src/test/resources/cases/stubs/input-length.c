@@ -24,6 +24,7 @@ int failing(void) {
   if (c == EOF && !feof(stdin)) return 2;
   return 0;
 }
+// open in ended: feof(stdin) true
 int ended(void) { return feof(stdin) ? 1 : 0; }
 // open in part: read(0, a, 4) < 0 true
 int part(void) {
