@@ -336,6 +336,23 @@ public final class Ledger {
     return credit;
   }
 
+  /**
+   * Credits tests again whose inputs have changed. Together with the other tests, they must cover
+   * all that was covered.
+   *
+   * @param traces by the numbers of the tests
+   */
+  public synchronized void creditAgain(Map<Integer, Trace> traces) {
+    for (int test : traces.keySet()) {
+      tests.remove(test).rows().forEach(row -> rows.get(row).delete(test));
+      positionsByTest.remove(test).stream().forEach(at -> covering.get(targets.get(at)).delete(test));
+    }
+    traces.forEach(this::credit);
+    if (Stream.concat(rows.values().stream(), covering.values().stream()).anyMatch(Set::isEmpty)) {
+      throw new IllegalArgumentException("the changed tests cover less");
+    }
+  }
+
   /** A test mostly covers a few of thousands of targets. */
   private List<Target> without(List<Target> open, List<Target> covered) {
     if (covered.size() > FEW_TARGETS) {

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A sorted set that only its ledger adds to. A ledger may hold millions of such numbers. */
+/** A sorted set that only its ledger changes. A ledger may hold millions of such numbers. */
 @NullMarked
 @SuppressWarnings("JdkObsolete") // verdicts hold a SortedSet, and need no navigation
 final class TestNumbers extends AbstractSet<Integer> implements SortedSet<Integer> {
@@ -27,6 +27,12 @@ final class TestNumbers extends AbstractSet<Integer> implements SortedSet<Intege
       numbers[at] = numbers[at - 1];
     }
     numbers[at] = number;
+  }
+
+  /** Removes a number that it has. */
+  void delete(int number) {
+    int at = Arrays.binarySearch(numbers, 0, size, number);
+    System.arraycopy(numbers, at + 1, numbers, at, --size - at);
   }
 
   TestNumbers copy() {

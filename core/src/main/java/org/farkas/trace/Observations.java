@@ -1,5 +1,7 @@
 package org.farkas.trace;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SequencedSet;
 
 /**
@@ -10,6 +12,13 @@ import java.util.SequencedSet;
  */
 public record Observations(
     SequencedSet<DecisionRow> rows, SequencedSet<SwitchSelection> selections) {
+  /** The rows and the selections. */
+  public Set<Object> all() {
+    Set<Object> all = new HashSet<>(rows);
+    all.addAll(selections);
+    return all;
+  }
+
   /**
    * A switch that selected a label.
    *

@@ -1,5 +1,6 @@
 package org.farkas.app;
 
+import org.farkas.exec.stubs.StubFailures;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,6 +57,9 @@ public interface UnitSearcher {
 
   /** A new machine for the whole program. */
   Machine machine();
+
+  /** Which results of its stubs are failures. */
+  StubFailures stubFailures();
 
   CallGraph calls();
 }

@@ -2,6 +2,9 @@ package org.farkas.app;
 
 import static org.farkas.trace.TraceSketch.trace;
 
+import java.util.LinkedHashMap;
+import org.farkas.ir.Module;
+import org.farkas.exec.stubs.StubFailures;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -163,6 +166,11 @@ public final class ScriptedEngine implements UnitEngine {
   @Override
   public Machine machine() {
     throw new UnsupportedOperationException("there is no program");
+  }
+
+  @Override
+  public StubFailures stubFailures() {
+    return new StubFailures(new Module(new LinkedHashMap<>(), new LinkedHashMap<>(), 8, true), source);
   }
 
   @Override

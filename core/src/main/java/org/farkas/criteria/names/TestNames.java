@@ -2,127 +2,168 @@ package org.farkas.criteria.names;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntFunction;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.farkas.criteria.Ledger;
-import org.farkas.criteria.SuitePlan;
-import org.farkas.criteria.SuitePlan.PlannedTest;
-import org.farkas.criteria.Target;
-import org.farkas.model.Mutant;
+import org.farkas.criteria.names.Contrast.Explanation;
+import org.jspecify.annotations.NullMarked;
 
 /**
- * Names tests after what the unit does and when: {@code returns_EINVAL_when_len_gt_MAX}. The cause
- * comes from the test's own run. If an earlier test of the function has the same cause, the name
- * also gets a fact that tells the two apart. So no test is renamed by one that follows it.
+ * Names tests by their effect and its cause: {@code returns -EINVAL for length 9}. Tests that would
+ * have the same name get a circumstance or an effect in which they differ. Only a test that differs
+ * from another in nothing that a name can say gets a number.
  */
+@NullMarked
 public final class TestNames {
-  private static final int MAX_CAUSE_LENGTH = 64;
+  /** Of the effect and the causes, as an identifier. */
+  private static final int MAX_LENGTH = 60;
 
-  private final Ledger ledger;
-  private final MacroAsides asides;
-  private final IntFunction<TestedCall> calls;
-  private final Map<List<String>, Rivals> byCause = new HashMap<>();
-  private final Map<Target, Integer> coveringTests = new HashMap<>();
-  private final Set<String> taken = new HashSet<>();
+  private static final int MAX_ROUNDS = 4;
 
-  private TestNames(Ledger ledger, IntFunction<TestedCall> calls) {
-    this.ledger = ledger;
-    this.calls = calls;
-    this.asides = new MacroAsides(ledger.source());
-  }
+  private TestNames() {}
 
   /**
-   * The plan with titles, and with names that continue those that it has.
+   * The name of a test.
    *
-   * @param calls by the number of a test
+   * @param words its effect and causes as a phrase, without the function
+   * @param numbered whether it ends with a number that only keeps it apart from another
    */
-  public static SuitePlan described(SuitePlan plan, Ledger ledger, IntFunction<TestedCall> calls) {
-    TestNames names = new TestNames(ledger, calls);
-    Set<Integer> suite = plan.tests().stream().map(PlannedTest::test).collect(Collectors.toSet());
-    for (int test : suite) {
-      ledger.coveredBy(test).forEach(each -> names.coveringTests.merge(each, 1, Integer::sum));
+  public record Name(String identifier, String words, boolean numbered) {}
+
+  /**
+   * A different name for each test.
+   *
+   * @param identifier makes one of the position of a test and its words
+   * @param isTaken by the tests that a suite has already
+   */
+  public static List<Name> of(
+      List<Example> tests,
+      List<Explanation> explanations,
+      BiFunction<Integer, String, String> identifier,
+      Predicate<String> isTaken) {
+    List<Draft> drafts =
+        IntStream.range(0, tests.size())
+            .mapToObj(i -> new Draft(i, tests.get(i), explanations.get(i)))
+            .toList();
+    for (int round = 0; round < MAX_ROUNDS; round++) {
+      Map<String, List<Draft>> namesakes = new LinkedHashMap<>();
+      for (Draft each : drafts) {
+        namesakes
+            .computeIfAbsent(identifier.apply(each.position, each.words()), _ -> new ArrayList<>())
+            .add(each);
+      }
+      namesakes.forEach(
+          (name, rivals) -> {
+            if (rivals.size() > 1 || isTaken.test(name)) {
+              rivals.forEach(each -> each.tellApart(rivals));
+            }
+          });
     }
-    return new SuitePlan(
-        plan.tests().stream().map(test -> names.described(test, suite)).toList(),
-        plan.findings().stream().map(names::unique).toList(),
-        plan.minimal());
-  }
-
-  private PlannedTest described(PlannedTest test, Set<Integer> suite) {
-    TestedCall call = calls.apply(test.test());
-    List<String> cause = cause(test.test(), call);
-    String behaviour =
-        cause.isEmpty()
-            ? (call.behaviour() + " " + call.setUp()).strip().replaceFirst("^$", "runs")
-            : call.behaviour();
-    String when = cause.isEmpty() ? "" : "when " + String.join(" and ", cause);
-    String words = Wording.identifier(behaviour, cause);
-    String title = (call.shownName() + " " + behaviour).strip() + " " + when;
-    return test.described(
-        unique(test.name() + "_" + words), title.strip(), onlyPurpose(test.test(), suite));
-  }
-
-  private List<String> cause(int test, TestedCall call) {
-    RunFacts run = new RunFacts(ledger, test, call, asides);
-    List<String> cause = run.cause();
-    Rivals rivals =
-        byCause.computeIfAbsent(
-            Stream.concat(Stream.of(call.function()), cause.stream()).toList(), _ -> new Rivals());
-    List<Fact> facts = new ArrayList<>(run.all());
-    List<Fact> inputs = call.inputs().stream().map(text -> new Fact(List.of(text), true)).toList();
-    Set<Fact> all = new HashSet<>(facts);
-    all.addAll(inputs);
-    if (rivals.show(call.behaviour())) {
-      Predicate<String> inCause = Wording.mentionedBy(cause);
-      Map<Boolean, List<Fact>> mentioned =
-          inputs.stream()
-              .filter(fact -> rivals.sharing(fact) < rivals.size())
-              .collect(
-                  Collectors.partitioningBy(fact -> inCause.test(fact.conditions().getFirst())));
-      Stream.of(true, false).map(mentioned::get).forEach(facts::addAll);
+    Set<String> given = new HashSet<>();
+    List<Name> names = new ArrayList<>();
+    for (Draft each : drafts) {
+      names.add(
+          Stream.iterate(1, number -> number + 1)
+              .map(
+                  number -> {
+                    String words = (each.words() + (number == 1 ? "" : " #" + number)).strip();
+                    return new Name(identifier.apply(each.position, words), words, number > 1);
+                  })
+              .filter(it -> !isTaken.test(it.identifier()) && given.add(it.identifier()))
+              .findFirst()
+              .orElseThrow());
     }
-    Optional<Fact> rarest =
-        facts.stream()
-            .filter(fact -> rivals.sharing(fact) < rivals.size())
-            .sorted(Comparator.comparingInt(rivals::sharing))
-            .filter(fact -> !cause.containsAll(fact.conditions()))
-            // A variable that is assigned several times may have been the opposite earlier.
-            .filter(fact -> Wording.joined(fact.conditions(), cause).containsAll(fact.conditions()))
-            .findFirst();
-    rivals.add(call.behaviour(), all);
-    return rarest.map(fact -> shortened(fact.conditions(), cause)).orElse(cause);
+    return names;
   }
 
-  /** The difference, and as much of the end of the common cause as fits. */
-  private static List<String> shortened(List<String> difference, List<String> cause) {
-    List<String> all = Wording.joined(difference, cause);
-    return cause.isEmpty() || (all.size() <= 2 && Wording.length(all) <= MAX_CAUSE_LENGTH)
-        ? all
-        : shortened(difference, cause.subList(1, cause.size()));
-  }
+  private static final class Draft {
+    final int position;
+    private final Example test;
+    private final List<Circumstance> unused;
+    private final List<Circumstance> causes = new ArrayList<>();
+    private String effect;
 
-  /** The mutant for which alone the suite has a test. */
-  private Optional<Mutant> onlyPurpose(int test, Set<Integer> suite) {
-    boolean covers =
-        ledger.coveredBy(test).stream()
-            .anyMatch(each -> each.kind() != Target.Kind.MUTANT && coveringTests.get(each) == 1);
-    return covers ? Optional.empty() : ledger.expectedKills().onlyBy(test, suite);
-  }
-
-  private String unique(String wanted) {
-    String plain = wanted.replaceAll("\\W", "_");
-    String name = plain;
-    for (int number = 2; !taken.add(name); number++) {
-      name = plain + "_" + number;
+    Draft(int position, Example test, Explanation explanation) {
+      this.position = position;
+      this.test = test;
+      this.effect = test.effect();
+      this.unused = new ArrayList<>(explanation.circumstances());
+      List<Circumstance> wanted = List.copyOf(unused.subList(0, explanation.causes()));
+      unused.removeAll(wanted);
+      wanted.forEach(this::add);
+      if (causes.isEmpty() && !wanted.isEmpty()) {
+        causes.add(shortest(wanted.getFirst()));
+      }
     }
-    return name;
+
+    /** Adds the best circumstance that some rival lacks, or else another effect. */
+    void tellApart(List<Draft> rivals) {
+      List<Example> others = rivals.stream().filter(it -> it != this).map(it -> it.test).toList();
+      Optional<Circumstance> difference =
+          unused.stream()
+              .filter(it -> others.isEmpty() || sharing(it, others) < others.size())
+              .min(Comparator.comparing(it -> 2 * sharing(it, others) > others.size()));
+      if (difference.isPresent()) {
+        unused.remove(difference.get());
+        // What all rivals have in common gives way.
+        while (!add(difference.get())) {
+          if (causes.isEmpty()) {
+            causes.add(shortest(difference.get()));
+            break;
+          }
+          causes.removeLast();
+        }
+      } else {
+        test.effects().stream()
+            .filter(it -> !others.stream().allMatch(other -> other.effects().contains(it)))
+            .findFirst()
+            .ifPresent(it -> effect = it);
+      }
+    }
+
+    private static long sharing(Circumstance circumstance, List<Example> others) {
+      return others.stream().filter(it -> it.circumstances().contains(circumstance)).count();
+    }
+
+    /** Returns whether it fits. The subject of the only cause may lose its first words. */
+    private boolean add(Circumstance wanted) {
+      for (Circumstance form = wanted; ; form = form.shorter()) {
+        causes.add(form);
+        if (Wording.identifier(words()).length() <= MAX_LENGTH) {
+          return true;
+        }
+        causes.removeLast();
+        if (!causes.isEmpty() || form.shorter().equals(form)) {
+          return false;
+        }
+      }
+    }
+
+    private static Circumstance shortest(Circumstance form) {
+      return form.shorter().equals(form) ? form : shortest(form.shorter());
+    }
+
+    String words() {
+      StringBuilder words = new StringBuilder(effect);
+      String last = "";
+      for (Circumstance each :
+          causes.stream().sorted(Comparator.comparing(TestNames::place)).toList()) {
+        words.append(' ').append(each.connective().equals(last) ? "and" : each.connective());
+        words.append(' ').append(each.phrase());
+        last = each.connective();
+      }
+      return words.toString().strip();
+    }
+  }
+
+  private static int place(Circumstance circumstance) {
+    return List.of("for", "when", "after").indexOf(circumstance.connective());
   }
 }

@@ -1,2 +1,5 @@
-/** Names and titles of tests, which say what the unit does and when. */
+/**
+ * Names of tests in all languages: the function, its effect, and the cause that a contrast with
+ * another test shows. Start reading at {@link org.farkas.criteria.names.TestNames}.
+ */
 package org.farkas.criteria.names;

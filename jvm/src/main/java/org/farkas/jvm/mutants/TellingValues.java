@@ -1,5 +1,7 @@
 package org.farkas.jvm.mutants;
 
+import java.util.stream.Stream;
+import java.util.stream.DoubleStream;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class TellingValues {
 
   private static final String LETTERS = "abcdefghijklmnopqrst";
   private static final int ELEMENTS = 3;
+  private static final int MAX_RELATED = 4;
   private static final int MAX_NEW_STEPS = 2;
   private static final int OBJECT_ATTEMPTS = 3;
 
@@ -72,7 +75,46 @@ public final class TellingValues {
         values.improve(step.id());
       }
     }
+    values.replaceRelatedZeros();
     return values.best;
+  }
+
+  /**
+   * Two zeros that cannot change alone often meet at a boundary. One gets a number, and the other
+   * its sum, difference or product with a third number of the test.
+   */
+  private void replaceRelatedZeros() {
+    Sequence test = best;
+    List<ArgumentPlace> numbers =
+        ArgumentPlace.ofLiterals(test).stream()
+            .filter(it -> it.literal(test) instanceof Number)
+            .toList();
+    List<ArgumentPlace> zeros = numbers.stream().filter(it -> numberAt(it, test) == 0).toList();
+    if (zeros.size() != 2) {
+      return;
+    }
+    double first = NUMBERS.get(2);
+    DoubleStream related =
+        numbers.stream()
+            .mapToDouble(it -> numberAt(it, test))
+            .limit(MAX_RELATED)
+            .flatMap(it -> DoubleStream.of(first * it, first + it, first - it));
+    var _ =
+        related
+            .filter(it -> it != 0)
+            .distinct()
+            .boxed()
+            .flatMap(it -> Stream.of(List.of(first, it), List.of(it, first)))
+            .map(it -> with(with(test, zeros.get(0), it.get(0)), zeros.get(1), it.get(1)))
+            .anyMatch(this::attempt);
+  }
+
+  private static double numberAt(ArgumentPlace place, Sequence test) {
+    return ((Number) place.literal(test)).doubleValue();
+  }
+
+  private static Sequence with(Sequence test, ArgumentPlace place, double number) {
+    return place.with(test, Numbers.as(place.literal(test).getClass(), number));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.farkas.jvm.names;
 
+import org.farkas.criteria.names.Wording;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -11,15 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Turns names and values into parts of an identifier. */
 @NullMarked
 public final class Words {
-  private static final String SIGNS = " \t\n\r,.:;-+*/\\\"'()[]{}<>=%$#@&|?!_\0";
-  private static final List<String> SIGN_NAMES =
-      List.of(
-          ("Space Tab Newline Return Comma Dot Colon Semicolon Minus Plus Star Slash Backslash"
-                  + " Quote Apostrophe OpenParen CloseParen OpenBracket CloseBracket OpenBrace"
-                  + " CloseBrace LessThan GreaterThan Equals Percent Dollar Hash At Ampersand Bar"
-                  + " QuestionMark ExclamationMark Underscore Nul")
-              .split(" ", -1));
-
   private Words() {}
 
   /** The words of a name in camel case or with underscores, in lower case. */
@@ -76,22 +68,21 @@ public final class Words {
         });
   }
 
+  /** A literal in words. */
+  public static String value(@Nullable Object literal) {
+    return switch (literal) {
+      case null -> "null";
+      case String text when !text.isEmpty() && text.isBlank() -> "blank";
+      case Number number -> Wording.number(number.toString());
+      default -> Wording.text(literal.toString());
+    };
+  }
+
   /** The value itself, if it is a short word, a character or a short number. */
   public static Optional<String> exact(@Nullable Object literal) {
     String text = String.valueOf(literal);
-    if (literal instanceof Number) {
-      String plain = text.replaceFirst("\\.0$", "");
-      return Optional.of(
-              plain
-                  .replace("-", "Minus")
-                  .replace(".", "Point")
-                  .replaceFirst("^0$", "Zero")
-                  .replaceFirst("(?<=^|Minus)1$", "One"))
-          .filter(_ -> plain.matches("-?\\d{1,7}(\\.\\d{1,2})?"));
-    }
-    if (text.length() == 1 && SIGNS.contains(text)) {
-      return Optional.of(SIGN_NAMES.get(SIGNS.indexOf(text)));
-    }
-    return text.matches("[a-zA-Z\\d][\\w-]{0,15}") ? Optional.of(capital(text)) : special(literal);
+    return literal instanceof Number
+        ? Wording.shortNumber(text)
+        : Optional.of(value(literal)).filter(_ -> text.matches("(?s).|[a-zA-Z\\d][\\w-]{0,15}"));
   }
 }

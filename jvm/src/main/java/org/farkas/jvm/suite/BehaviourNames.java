@@ -1,5 +1,8 @@
 package org.farkas.jvm.suite;
 
+import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,7 +27,44 @@ import org.jspecify.annotations.Nullable;
 record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
   private static final List<String> COUNTS = List.of("One", "Two", "Three", "Four");
 
-  String of(TestCase test) {
+  /** The first words of a message, up to a sign or a value. */
+  private static final Pattern COMPLAINT = Pattern.compile("[A-Za-z]{2,}( [A-Za-z]{2,}\\b){1,3}");
+
+  /** The main effect, and then those that only tell tests apart. */
+  List<String> all(TestCase test) {
+    Stream<String> complaint =
+        test.run().thrown().stream()
+            .filter(_ -> test.checks().stream().anyMatch(it -> it.moment() == Check.Moment.MESSAGE))
+            .map(it -> COMPLAINT.matcher(it.message()))
+            .filter(Matcher::lookingAt)
+            .map(it -> "Reports " + it.group());
+    Stream<String> values =
+        test.checks().stream()
+            .filter(it -> it.step() >= test.regular())
+            .flatMap(
+                it ->
+                    literal(it)
+                        .map(("Gives " + property(test, test.sequence().steps().get(it.step())) + " ")::concat)
+                        .stream());
+    return Stream.of(Stream.of(of(test)), complaint, values).flatMap(it -> it).toList();
+  }
+
+  private static Optional<String> literal(Check check) {
+    return check.expected() instanceof Expected.Literal(Object value, double _)
+        ? Words.exact(value).or(() -> Words.special(value))
+        : Optional.empty();
+  }
+
+  /** The text of a result that has no other check. */
+  private static Optional<String> asText(TestCase test) {
+    return Optional.of(test.checks())
+        .filter(it -> it.size() == 1)
+        .map(List::getFirst)
+        .filter(it -> test.sequence().steps().get(it.step()).operation().name().equals("toString"))
+        .flatMap(BehaviourNames::literal);
+  }
+
+  private String of(TestCase test) {
     if (test.run().crashes()) {
       return "CrashesTheJvm";
     }
@@ -57,7 +97,8 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
     }
     return result
         .flatMap(each -> result(each, test))
-        .map(each -> "Returns" + each)
+        .or(() -> asText(test))
+        .map(each -> "Returns " + each)
         .orElseGet(() -> "Returns" + kind(test));
   }
 
@@ -131,7 +172,7 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
                       result.isDefault() || value instanceof Boolean
                           ? Words.special(value)
                           : parameter(last, new Value.Literal(value)))
-              .or(() -> Words.exact(value).filter(_ -> isInCode(test, value)))
+              .or(() -> Words.exact(value))
               .or(() -> Words.special(value));
       case Expected.Constant constant -> Optional.of(Words.capital(constant.name()));
       case Expected.Same(int index) -> {
@@ -141,14 +182,6 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
       }
       default -> result.asSize().flatMap(BehaviourNames::count);
     };
-  }
-
-  /** A value that the test supplies is a poor name; one that the code produces is a good one. */
-  private static boolean isInCode(TestCase test, @Nullable Object value) {
-    return !test.sequence().passes(new Value.Literal(value))
-        && (value instanceof String text
-            ? text.matches("[a-zA-Z]{3,}")
-            : value instanceof Integer number && Math.abs(number) <= 1);
   }
 
   private Optional<String> parameter(Step call, Value argument) {

@@ -1,78 +1,162 @@
 package org.farkas.jvm.suite;
 
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.criteria.names.Circumstance;
+import org.farkas.criteria.names.Circumstance.Kind;
+import org.farkas.criteria.names.Wording;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.names.NamedConstants;
 import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.names.Words;
+import org.farkas.jvm.sequence.ArgumentPlace;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Part;
+import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
-/** Describes the input of a test for its name, such as {@code ForEmptyText} or {@code AfterAdd}. */
+/** Puts the inputs of a test into words, for its name. */
 @NullMarked
 record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants constants) {
-  static final String FOR = "For";
-  static final String WITH = "With";
-  private static final String SET_TO = "SetTo";
+  /** In place of the position of an argument: the whole step. */
+  static final int WHOLE = -1;
 
-  /** Unusual arguments, the call before the last one, the other arguments, and the overload. */
-  List<String> of(TestCase test) {
-    Step last = test.last();
-    List<Integer> positions =
-        IntStream.range(last.operation().needsObject() ? 1 : 0, last.arguments().size())
-            .boxed()
-            .toList();
-    List<String> facts = new ArrayList<>();
-    for (int i : positions) {
-      constant(test, last, i)
-          .map(each -> FOR + each)
-          .or(() -> special(test, i).map(each -> unusual(parameter(last, i), each)))
-          .ifPresent(facts::add);
-    }
-    test.sequence().prefix(test.regular() - 1).steps().reversed().stream()
-        .filter(
-            each -> each.operation().hasReceiver() && catalog.isUnderTest(each.operation().owner()))
-        .limit(1)
-        .forEach(each -> facts.add("After" + Words.capital(each.operation().name())));
-    positions.forEach(i -> facts.add(FOR + Words.type(last.parameters().get(i).raw())));
-    positions.forEach(i -> ordinary(test, i).ifPresent(each -> facts.add(FOR + each)));
-    // Last, the literals that the receiver and the arguments were made of.
-    for (Step step : test.sequence().prefix(test.regular() - 1).steps().reversed()) {
-      for (int i = 0; i < step.arguments().size(); i++) {
-        Optional<String> name = parameters.of(step, i).map(Words::capital);
-        constant(test, step, i).ifPresent(each -> facts.add(WITH + each));
-        if (name.isPresent() && step.arguments().get(i) instanceof Value.Literal(Object value)) {
-          Words.exact(value)
-              // A text that the code does not know is only a filler.
-              .filter(_ -> !(value instanceof String) || catalog.unit().constants().contains(value))
-              .filter(each -> !each.matches(".*\\dPoint\\d+"))
-              .ifPresent(each -> facts.add(WITH + name.get() + each));
-        }
-      }
-    }
+  /** A circumstance with its place in the test. */
+  record Fact(Circumstance words, ArgumentPlace place) {}
+
+  /**
+   * By their keys: the arguments of the last call, the unusual ones first; the answers of fakes;
+   * earlier calls; the values of the set-up; and the types that tell overloads apart.
+   */
+  Map<String, Fact> of(Sequence test) {
+    Map<String, Fact> facts = new LinkedHashMap<>();
+    int end = test.size() - 1;
+    Step last = test.steps().getLast();
+    List<Integer> earlier = IntStream.range(0, end).boxed().toList().reversed();
+    Stream.of(
+            places(test, end)
+                .map(it -> argument(test, it))
+                .sorted(Comparator.comparing(it -> !it.words.value().matches("null|empty|blank"))),
+            earlier.stream().flatMap(it -> places(test, it)).flatMap(it -> answer(test, it).stream()),
+            earlier.stream().flatMap(it -> earlierCall(test, it).stream()),
+            earlier.stream().flatMap(it -> places(test, it)).flatMap(it -> state(test, it).stream()),
+            places(test, end)
+                .map(
+                    it ->
+                        new Fact(
+                            new Circumstance(
+                                Kind.ARGUMENT,
+                                "type " + it.position(),
+                                "",
+                                Words.type(last.parameters().get(it.position()).raw())),
+                            new ArgumentPlace(end, WHOLE))))
+        .flatMap(it -> it)
+        .forEach(it -> facts.putIfAbsent(it.words.key(), it));
     return facts;
   }
 
-  private static String unusual(String parameter, String value) {
-    return value.matches("True|False")
-        ? WITH + parameter + SET_TO + value
-        : FOR + value + parameter;
+  private static Stream<ArgumentPlace> places(Sequence test, int index) {
+    Step step = test.steps().get(index);
+    return IntStream.range(step.operation().needsObject() ? 1 : 0, step.arguments().size())
+        .mapToObj(it -> new ArgumentPlace(index, it));
   }
 
-  /** Whether a fact is about the set-up, and so only tells tests with equal names apart. */
-  static boolean isDetail(String fact) {
-    return fact.startsWith(WITH) && !fact.matches(".*" + SET_TO + "(True|False)");
+  private Fact argument(Sequence test, ArgumentPlace place) {
+    Step call = test.steps().get(place.step());
+    Optional<String> constant = constant(test, place);
+    Optional<String> value = constant.or(() -> value(test, place));
+    boolean alone =
+        constant.isPresent()
+            || value.isEmpty()
+            || (places(test, place.step()).count() == 1
+                && !value.get().matches("null|empty|blank|true|false|large|negative|of .*"));
+    String name =
+        parameters
+            .of(call, place.position())
+            .map(Words::variable)
+            .orElse(Words.type(call.parameters().get(place.position()).raw()));
+    return new Fact(
+        new Circumstance(
+            Kind.ARGUMENT,
+            "argument " + place.position(),
+            alone ? "" : name,
+            value.orElseGet(() -> typeAt(test, place))),
+        place);
   }
 
-  private Optional<String> constant(TestCase test, Step call, int position) {
-    return switch (call.arguments().get(position)) {
+  private Optional<Fact> answer(Sequence test, ArgumentPlace place) {
+    return test.steps()
+        .get(place.step())
+        .partAt(place.position())
+        .filter(it -> it.kind() == PartKind.RETURN || it.kind() == PartKind.THROW)
+        .map(
+            part -> {
+              String method = part.member().getName();
+              return new Fact(
+                  part.kind() == PartKind.THROW
+                      ? new Circumstance(Kind.FAILURE, "answer " + method, method, "")
+                      : new Circumstance(
+                          Kind.ANSWER,
+                          "answer " + method,
+                          method,
+                          constant(test, place)
+                              .or(() -> value(test, place))
+                              .map(it -> it.replaceFirst("^of (?=size)", ""))
+                              .orElseGet(() -> typeAt(test, place))),
+                  place);
+            });
+  }
+
+  private Optional<Fact> earlierCall(Sequence test, int index) {
+    return Optional.of(test.steps().get(index).operation())
+        .filter(it -> it.hasReceiver() && catalog.isUnderTest(it.owner()))
+        .map(it -> new Fact(Circumstance.earlierCall(it.name()), new ArgumentPlace(index, WHOLE)));
+  }
+
+  private Optional<Fact> state(Sequence test, ArgumentPlace place) {
+    Step step = test.steps().get(place.step());
+    if (step.partAt(place.position()).map(Part::kind).filter(PartKind::isAnswer).isPresent()) {
+      return Optional.empty();
+    }
+    String key = step.operation().owner().getName() + step.operation().name();
+    Optional<String> name =
+        step.operation().hasElements()
+            ? Optional.of("element " + (place.position() + 1))
+            : parameters.of(step, place.position());
+    return constant(test, place)
+        .or(() -> value(test, place))
+        .map(
+            value ->
+                new Fact(
+                    new Circumstance(
+                        Kind.STATE,
+                        key + name.orElse("" + place.position()),
+                        name.orElse(Words.type(step.type().raw())),
+                        value),
+                    place));
+  }
+
+  private static String typeAt(Sequence test, ArgumentPlace place) {
+    Step step = test.steps().get(place.step());
+    return Words.type(
+        step.arguments().get(place.position()) instanceof Value.Reference used
+            ? test.step(used).type().raw()
+            : step.parameters().get(place.position()).raw());
+  }
+
+  private Optional<String> constant(Sequence test, ArgumentPlace place) {
+    Step call = test.steps().get(place.step());
+    return switch (call.arguments().get(place.position())) {
       case Value.Reference used ->
-          Optional.of(test.sequence().step(used))
+          Optional.of(test.step(used))
               .filter(Inlining::isConstant)
               .map(Step::operation)
               .map(
@@ -82,7 +166,7 @@ record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants con
                           : Words.capital(each.name()));
       case Value.Literal(Object value) ->
           parameters
-              .of(call, position)
+              .of(call, place.position())
               .flatMap(
                   name ->
                       Optional.ofNullable(value)
@@ -94,41 +178,15 @@ record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants con
     };
   }
 
-  static Optional<String> special(TestCase test, int position) {
-    return switch (test.last().arguments().get(position)) {
-      case Value.Literal literal -> Words.special(literal.value());
+  /** A literal, or the size of a collection. */
+  private static Optional<String> value(Sequence test, ArgumentPlace place) {
+    return switch (test.steps().get(place.step()).arguments().get(place.position())) {
+      case Value.Literal(Object value) -> Optional.of(Words.value(value));
       case Value.Reference used ->
-          Optional.of(test.sequence().step(used))
-              .filter(each -> each.operation().hasElements() && each.arguments().isEmpty())
-              .map(_ -> "Empty");
+          Optional.of(test.step(used))
+              .filter(it -> it.operation().hasElements())
+              .map(it -> it.arguments().size() / it.elementWidth())
+              .map(size -> size == 0 ? Circumstance.EMPTY : "of size " + size);
     };
-  }
-
-  private Optional<String> ordinary(TestCase test, int position) {
-    String name = parameter(test.last(), position);
-    return switch (test.last().arguments().get(position)) {
-      case Value.Literal(Object value) ->
-          Words.exact(value)
-              .filter(_ -> !(value instanceof Boolean))
-              .map(each -> name + each)
-              .or(
-                  () ->
-                      Optional.of(name + "OfLength" + String.valueOf(value).length())
-                          .filter(_ -> value instanceof String));
-      case Value.Reference used -> {
-        Step step = test.sequence().step(used);
-        yield Optional.of(
-            step.operation().hasElements()
-                ? name + "OfSize" + step.arguments().size() / step.elementWidth()
-                : Words.type(step.type().raw()));
-      }
-    };
-  }
-
-  String parameter(Step call, int position) {
-    return parameters
-        .of(call, position)
-        .map(Words::variable)
-        .orElse(Words.type(call.parameters().get(position).raw()));
   }
 }

@@ -20,7 +20,6 @@ import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Variation;
 import org.farkas.jvm.oracle.Accidents;
 import org.farkas.jvm.oracle.AssertedCalls;
-import org.farkas.jvm.oracle.Causes;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.oracle.Observation;
@@ -80,9 +79,7 @@ final class RegressionOracle {
     return staticWrites;
   }
 
-  /**
-   * The test with plain inputs, assertions on what its runs show, and the causes of its behaviour.
-   */
+  /** The test with plain inputs, and with assertions on what its runs show. */
   TestCase assertions(TestCase found, ChildJvm jvm) {
     return assertions(found, jvm, false);
   }
@@ -104,14 +101,11 @@ final class RegressionOracle {
         last == 0
             ? Messages.Result.lost(Messages.End.RETURNED, "")
             : runs.run(plain.prefix(last), last);
-    TestCase explained =
-        test.with(
-            Causes.of(catalog, plain, Objects.requireNonNull(test.run().result()), setUp, runs));
     Optional<Messages.Thrown> thrown = test.run().thrown();
     if (thrown.isPresent() && test.fault()) {
-      return explained;
+      return test;
     }
-    TestCase observed = explained.with(observation.of(plain, setUp, runs));
+    TestCase observed = test.with(observation.of(plain, setUp, runs));
     List<Check> checks = new ArrayList<>(observed.checks());
     if (thrown.isPresent() && accidents.isOwnMessage(thrown.get(), plain)) {
       Expected message = new Expected.Literal(thrown.get().message(), 0);

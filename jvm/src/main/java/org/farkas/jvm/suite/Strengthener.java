@@ -1,5 +1,8 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.oracle.Expected;
+import org.farkas.jvm.oracle.Check;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -95,6 +98,7 @@ final class Strengthener implements MutantSearch.Client {
             rounds);
     List.copyOf(suite.entries()).stream().filter(this::isIdle).forEach(suite::removeIfRedundant);
     dropRepeatedChecks();
+    suite.entries().replaceAll(this::withEmptyCollections);
     log("in the end");
     return suite.entries().stream().map(each -> each.test).toList();
   }
@@ -111,6 +115,35 @@ final class Strengthener implements MutantSearch.Client {
                     .map(suite::measure)
                     .filter(each -> each.kills(entry.killed).equals(entry.killed))
                     .orElse(entry));
+  }
+
+  /** A collection is emptied if the test then covers, expects and kills the same. */
+  private MeasuredSuite.Entry withEmptyCollections(MeasuredSuite.Entry entry) {
+    MeasuredSuite.Entry best = entry;
+    for (Step step : entry.test.run().sequence().steps().reversed()) {
+      Sequence test = best.test.run().sequence();
+      if (!step.operation().hasElements()
+          || step.arguments().isEmpty()
+          || !test.steps().contains(step)
+          || runner.budget().exhausted()) {
+        continue;
+      }
+      Sequence empty =
+          test.withPruned(step.withoutElements(0, step.arguments().size() / step.elementWidth()));
+      if (fitness.run(empty).covered().equals(fitness.run(test).covered())) {
+        best =
+            asserted(empty)
+                .filter(it -> expectations(it).equals(expectations(entry)))
+                .filter(it -> includes(it.infected, entry.infected))
+                .filter(it -> it.kills(entry.killed).equals(entry.killed))
+                .orElse(best);
+      }
+    }
+    return best;
+  }
+
+  private static List<Expected> expectations(MeasuredSuite.Entry entry) {
+    return entry.test.checks().stream().map(Check::expected).toList();
   }
 
   /** Whether a test infects no mutant of its method, such as a getter's that expects null. */

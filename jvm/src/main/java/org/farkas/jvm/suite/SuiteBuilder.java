@@ -1,5 +1,8 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.oracle.Observation;
+import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.agent.Messages;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -151,6 +154,11 @@ public final class SuiteBuilder {
                                   plain, archive, search, oracle, tools, jvm, how, stable)))
               .orElse(plain);
     }
+    MethodNames names = new MethodNames(catalog, parameters, new NamedConstants(catalog));
+    Observation.Runs runs =
+        (sequence, regular) ->
+            jvm.run(new Messages.Run(sequence.calls(), 10 * fitness.fuel(), regular));
+    List<TestCase> explained = JvmContrast.explained(catalog, names, allowed(tests), runs, checks);
     TestRepair repair =
         new TestRepair(
             catalog,
@@ -159,8 +167,8 @@ public final class SuiteBuilder {
             additions.apart());
     Suite suite =
         triedWithFallback(
-            Stream.concat(again.stream(), allowed(tests).stream()).toList(),
-            allowed(plain),
+            Stream.concat(again.stream(), explained.stream()).toList(),
+            allowed(plain).stream().filter(it -> !tests.contains(it)).toList(),
             some -> repair.tried(some, oracle.staticWrites()));
     notes.addAll(repair.notes);
     repair.rows.forEach((title, rows) -> origins.put(title, origin(rows)));
@@ -267,10 +275,9 @@ public final class SuiteBuilder {
    * the new test is not stable, or because it fails in the trial.
    */
   private Suite triedWithFallback(
-      List<TestCase> tests, List<TestCase> plain, Function<List<TestCase>, Suite> trial) {
+      List<TestCase> tests, List<TestCase> others, Function<List<TestCase>, Suite> trial) {
     List<TestCase> kept = new ArrayList<>(tests);
-    List<TestCase> replaced = new ArrayList<>(plain);
-    replaced.removeAll(tests);
+    List<TestCase> replaced = new ArrayList<>(others);
     kept.addAll(needed(replaced, tests.stream().filter(each -> !each.fault()).map(this::covered)));
     replaced.removeAll(kept);
     Suite suite = trial.apply(kept);

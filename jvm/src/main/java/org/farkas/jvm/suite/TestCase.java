@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.criteria.names.Contrast;
+import java.util.Map;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -7,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.oracle.Causes;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Observation;
 import org.farkas.jvm.oracle.View;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * @param sequence its steps, followed by the observers that its checks need
  * @param regular the number of steps before the observers
  * @param spare further checks that hold, for mutants that the others do not show
+ * @param changes by the key of a circumstance, what becomes of the test without it
  * @param fault whether it belongs to the findings
  * @param erased whether to write raw types, because the compiler refused the generic ones
  */
@@ -33,7 +35,7 @@ record TestCase(
     int regular,
     List<Check> checks,
     Observation.Assertions spare,
-    Causes causes,
+    Map<String, Contrast.Change> changes,
     boolean fault,
     boolean erased) {
 
@@ -45,7 +47,7 @@ record TestCase(
         run.sequence().size(),
         List.of(),
         new Observation.Assertions(run.sequence(), List.of()),
-        Causes.UNKNOWN,
+        Map.of(),
         fault,
         false);
   }
@@ -110,13 +112,13 @@ record TestCase(
   }
 
   TestCase with(Sequence observed, List<Check> others) {
-    return new TestCase(run, observed, regular, others, spare, causes, fault, erased);
+    return new TestCase(run, observed, regular, others, spare, changes, fault, erased);
   }
 
   TestCase with(Observation.Result observed) {
     Observation.Assertions chosen = observed.chosen();
     return new TestCase(
-        run, chosen.sequence(), regular, chosen.checks(), observed.spare(), causes, fault, erased);
+        run, chosen.sequence(), regular, chosen.checks(), observed.spare(), changes, fault, erased);
   }
 
   /** The test with one of its spare checks. */
@@ -134,7 +136,7 @@ record TestCase(
     return with(longer, more);
   }
 
-  TestCase with(Causes found) {
+  TestCase with(Map<String, Contrast.Change> found) {
     return new TestCase(run, sequence, regular, checks, spare, found, fault, erased);
   }
 
@@ -143,7 +145,7 @@ record TestCase(
   }
 
   TestCase withRawTypes() {
-    return new TestCase(run, sequence, regular, checks, spare, causes, fault, true);
+    return new TestCase(run, sequence, regular, checks, spare, changes, fault, true);
   }
 
   /** The exceptions that its statements declare, except the one in {@code assertThrows}. */

@@ -1,5 +1,6 @@
 package org.farkas.app.c;
 
+import org.farkas.exec.stubs.StubFailures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -645,6 +646,11 @@ public final class ClangEngine implements UnitEngine {
   public Machine machine() {
     MachineOptions options = MachineOptions.DEFAULT.withWrap(request.wrap());
     return new Machine(program.module(), source(), Simplifications.newContext(), options);
+  }
+
+  @Override
+  public StubFailures stubFailures() {
+    return new StubFailures(program.module(), source());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.farkas.app.generate;
 
+import org.farkas.exec.stubs.StubFailures;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +37,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class SearchResults {
   /** A stub does what the real function does not. */
-  private static final int UNFAITHFUL_STUB = 4;
+  private static final int UNFAITHFUL_STUB = 32;
+
+  /** For each of the first stubs or allocations that fail. */
+  private static final int FAILURE = 8;
+
+  private static final int COUNTED_FAILURES = 3;
 
   /** The test returns nothing, changes nothing and calls no stub. */
   private static final int SILENT = 2;
@@ -96,6 +102,7 @@ public final class SearchResults {
    */
   public static SuitePlan plan(
       StrategyResult found,
+      StubFailures failures,
       Set<Integer> stored,
       Set<Integer> lastResort,
       Ledger ledger,
@@ -104,17 +111,18 @@ public final class SearchResults {
       Budget whole) {
     Map<Integer, Integer> drawbacks = new HashMap<>();
     if (work.strengthen()) {
-      found.candidates().forEach(test -> drawbacks.put(test.number(), drawback(test)));
+      found.candidates().forEach(test -> drawbacks.put(test.number(), drawback(test, failures)));
     }
     return ranked(found, stored, Optional.empty(), _ -> ModuleReport.Rank.FAULT)
         .plan(ledger, decisions, lastResort, drawbacks, work.coverBudget(whole));
   }
 
   /** How much a reviewer would object to a test. */
-  private static int drawback(Candidate test) {
+  private static int drawback(Candidate test, StubFailures failures) {
     boolean built =
         test.inputs().kind().prepared().filter(each -> !each.constructors().isEmpty()).isPresent();
     return (test.faithful() ? 0 : UNFAITHFUL_STUB)
+        + FAILURE * Math.min(COUNTED_FAILURES, failures.count(test.inputs(), test.run().stubCalls()))
         + (isSilent(test.inputs(), test.run()) ? SILENT : 0)
         + (built ? 0 : ASSIGNED_STATE)
         + (test.inputs().stop().none() ? 0 : SILENT);

@@ -1,5 +1,8 @@
 package org.farkas.app.search;
 
+import org.farkas.strategy.simplify.SucceedingStubs;
+import org.farkas.trace.Trace;
+import java.util.TreeMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -167,16 +170,36 @@ public final class UnitSearches {
 
   private StrategyResult simplified(Routes routes, StrategyResult found, boolean reserved) {
     Set<Integer> kept = task.simplification().kept().apply(found);
+    SuiteSimplifier.Keeps keeps =
+        makesExamples() ? SuiteSimplifier.Keeps.PURPOSE : SuiteSimplifier.Keeps.PATH;
     return OptionalStep.get(
             "the simplification of the tests",
             task.progress(),
             () ->
-                routes.simplify(
-                    direct.with(finishing),
+                creditedAgain(
                     found,
-                    (unit, tests) ->
-                        SuiteSimplifier.simplified(unit, tests, kept, unit.budget(), reserved)))
+                    routes.simplify(
+                        direct.with(finishing),
+                        found,
+                        (unit, tests) ->
+                            SuiteSimplifier.simplified(
+                                unit, tests, kept, unit.budget(), reserved, keeps))))
         .orElse(found);
+  }
+
+  /** The published systems, and suites that are not strengthened, keep the paths that they find. */
+  private boolean makesExamples() {
+    return options.work().strengthen() && options.strategy().name().equals(Strategies.DEFAULT);
+  }
+
+  private StrategyResult creditedAgain(StrategyResult before, StrategyResult after) {
+    Map<Integer, Trace> changed = new TreeMap<>();
+    after.candidates().forEach(it -> changed.put(it.number(), it.usable()));
+    before.candidates().forEach(it -> changed.remove(it.number(), it.usable()));
+    if (makesExamples()) {
+      task.ledger().creditAgain(changed);
+    }
+    return after;
   }
 
   /** No C++ suite holds the test of a finding, so the message says how it builds its objects. */
@@ -222,6 +245,11 @@ public final class UnitSearches {
                     return;
                   }
 
+                  if (makesExamples()) {
+                    optional(
+                        "the search for tests without failures",
+                        () -> SucceedingStubs.addTests(unit.with(finishing), confirmer));
+                  }
                   optional(
                       "the compaction of the suite", () -> compact(unit, confirmer, statistics));
                   optional(

@@ -1,5 +1,6 @@
 package org.farkas.library.api;
 
+import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ final class PoolTypes {
 
   /** Of a small state, tests check the members that the project's examples use. */
   private static final int FEW_MEMBERS = 6;
+
+  private static final Pattern GETTER =
+      Pattern.compile("(?i)get|size|count|len|num|peek|empty|pop|final|(^|_)(is|has|at|to)(_|$)");
 
   final List<PoolType> all = new ArrayList<>();
   private final Map<Object, Integer> indexes = new HashMap<>();
@@ -146,6 +150,8 @@ final class PoolTypes {
                     || isShared
                     || (isReturned(type) && (isLinked || !isMostlyRead(type)))));
     boolean isPrivate = hasMethods || (isShared && isLinked) || callbacks > 0;
+    // Without a getter, callers can only read the members.
+    boolean isOpen = callbacks == 0 && !isLinked && !hasGetter(type);
     return new PoolType(
         type,
         isState,
@@ -154,21 +160,38 @@ final class PoolTypes {
                 it ->
                     (!isPrivate
                             || (members.size() <= FEW_MEMBERS
-                                && usedMembers.contains(it.name())
-                                && !it.name().matches("(?i).*(ref|alloc|capacity).*")))
-                        && (isCheckable(it) || (!isPrivate && hasLength(it, members))))
+                                && (usedMembers.contains(it.name()) || isOpen)
+                                && !isBookkeeping(it)))
+                        && (isCheckable(it) || ((!isPrivate || isOpen) && hasLength(it, members))))
             .limit(MAX_FIELDS)
             .toList());
   }
 
-  /** Whether a member points to bytes, and the next one holds their number. */
+  private static boolean isBookkeeping(CType.Field field) {
+    return field.name().matches("(?i).*(ref|alloc|capacity).*");
+  }
+
+  private boolean hasGetter(CType.Record type) {
+    return functions.stream()
+        .anyMatch(
+            function ->
+                function.type().parameters().stream()
+                    .anyMatch(
+                        it ->
+                            it instanceof CType.Pointer each
+                                && key(each.pointee()).equals(key(type))
+                                && (each.pointeeConst() || GETTER.matcher(function.name()).find())));
+  }
+
+  /** Whether a member points to bytes or integers, and the next one holds their number. */
   private static boolean hasLength(CType.Field field, List<CType.Field> all) {
     int next = all.indexOf(field) + 1;
     return field.type() instanceof CType.Pointer it
-        && it.pointee().isByte()
+        && (it.pointee().isByte() || (it.pointee().isInteger() && isPlainNumber(it.pointee())))
         && next < Math.min(all.size(), MAX_FIELDS)
         && all.get(next).type().isInteger()
         && isCheckable(all.get(next))
+        && !isBookkeeping(all.get(next))
         && LengthNames.isLength(all.get(next).name());
   }
 

@@ -132,16 +132,19 @@ final class EngineInput {
         field -> {
           Role role =
               switch (field.type()) {
-                case CType.Pointer it -> it.pointee().isChar() ? Role.OBJECT : Role.LENGTH;
+                case CType.Pointer it when it.pointee().isChar() -> Role.OBJECT;
+                case CType.Pointer it -> it.pointee().isByte() ? Role.LENGTH : Role.CELL;
                 case CType.Array _ -> Role.DATA;
                 case CType.Floating _ -> Role.REAL;
                 default -> Role.NUMBER;
               };
+          CType number =
+              role == Role.CELL ? ((CType.Pointer) field.type()).pointee() : field.type();
           numbers(
               role.ordinal(),
               field.offsetBits() / Byte.SIZE,
-              field.type().sizeBytes(),
-              flag(ApiParameter.integer(field.type()).filter(CType.Int::signed).isPresent()));
+              number.sizeBytes(),
+              flag(ApiParameter.integer(number).filter(CType.Int::signed).isPresent()));
         });
     list(api.basesOf(type), it -> numbers(it));
   }

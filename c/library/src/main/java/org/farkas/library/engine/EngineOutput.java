@@ -33,6 +33,8 @@ import org.jspecify.annotations.NullMarked;
 final class EngineOutput {
   private static final int WHOLE = 255;
   private static final int FIRST_ELEMENT = 100;
+  private static final int FIRST_NUMBER = 128;
+  private static final int MAX_ELEMENTS = 4;
   private static final int FIRST_ARGUMENT = 3;
   private static final Pattern RESERVED =
       Pattern.compile(
@@ -250,6 +252,19 @@ final class EngineOutput {
             .isEmpty();
   }
 
+  /** A field of a structure, an element of the object, or an element that a field points to. */
+  private CType.Field member(ApiParameter parameter, int index) {
+    List<CType.Field> fields = api.types().get(parameter.type()).fields();
+    if (index < FIRST_NUMBER) {
+      return index < FIRST_ELEMENT
+          ? fields.get(index)
+          : new CType.Field("[" + (index - FIRST_ELEMENT) + "]", parameter.pointee(), 0, 0);
+    }
+    CType.Field array = fields.get((index - FIRST_NUMBER) / MAX_ELEMENTS);
+    String name = "%s[%d]".formatted(array.name(), (index - FIRST_NUMBER) % MAX_ELEMENTS);
+    return new CType.Field(name, ((CType.Pointer) array.type()).pointee(), 0, 0);
+  }
+
   private LibraryTest.Expectation check(JsonNode check) {
     int id = check.path(1).asInt();
     int part = check.path(2).asInt();
@@ -258,12 +273,7 @@ final class EngineOutput {
     Optional<CType.Field> member =
         Optional.of(check.path(3).asInt())
             .filter(it -> it != WHOLE)
-            .map(
-                it ->
-                    it < FIRST_ELEMENT
-                        ? api.types().get(parameter.type()).fields().get(it)
-                        : new CType.Field(
-                            "[" + (it - FIRST_ELEMENT) + "]", parameter.pointee(), 0, 0));
+            .map(it -> member(parameter, it));
     String expected =
         switch (kind(check)) {
           case NUMBER ->

@@ -1,5 +1,11 @@
 package org.farkas.library.text;
 
+import org.farkas.criteria.names.Wording;
+import org.farkas.criteria.names.TestNames;
+import org.farkas.criteria.names.Example;
+import org.farkas.criteria.names.Contrast;
+import org.farkas.criteria.names.Circumstance;
+import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
 /** Names a library test by its function, its effect and its cause, with words from its body. */
 @NullMarked
 public final class TestTitles {
-  private static final int MAX_PHRASE = 28;
+  private static final Pattern FAILURE =
+      Pattern.compile("(?i)(throws|reports).*|returns (-.*|null|false|.*(err|fail|invalid).*)");
 
   private static final Map<String, String> OPERATORS =
       Map.ofEntries(
@@ -41,16 +48,33 @@ public final class TestTitles {
 
   private TestTitles() {}
 
-  /** The shortest name that is not taken, without {@code test_}. */
-  public static String of(LibraryTest test, Predicate<String> isTaken) {
-    String name = identifier(test.function()) + effect(test);
-    for (String cause : causes(test)) {
-      name += cause;
-      if (!isTaken.test(name)) {
-        return name;
-      }
-    }
-    return isTaken.test(name) ? name + "_" + test.scenario().id().substring(0, 6) : name;
+  /**
+   * A different name for each test, without {@code test_}. The search has removed all that a test
+   * does not need, so its differences from the plainest one are not tried again.
+   */
+  public static List<String> of(List<LibraryTest> tests, Predicate<String> isTaken) {
+    List<Example> examples = tests.stream().map(TestTitles::example).toList();
+    return TestNames.of(
+            examples,
+            Contrast.of(examples, Contrast.Runs.NONE),
+            (i, words) ->
+                (examples.get(i).function() + "_" + Wording.identifier(words))
+                    .replaceFirst("_+$", ""),
+            isTaken)
+        .stream()
+        .map(TestNames.Name::identifier)
+        .toList();
+  }
+
+  private static Example example(LibraryTest test) {
+    List<String> effects = effects(test);
+    List<Circumstance> inputs = new LibraryInputs(test).all();
+    return new Example(
+        identifier(test.function()),
+        effects,
+        inputs,
+        effects.stream().limit(1).noneMatch(FAILURE.asMatchPredicate()),
+        test.key() + inputs.stream().filter(it -> it.value().matches("NULL|empty")).count() * 4);
   }
 
   /** Of a C++ function, its class or namespace, and its name. */
@@ -66,120 +90,83 @@ public final class TestTitles {
     return (owner.isEmpty() ? name : owner + "_" + name).replaceAll("\\W+", "_");
   }
 
-  private static String phrase(String text) {
-    String words =
-        text.replaceFirst("^-(?=\\d)", "minus ")
-            .replaceAll("[^A-Za-z0-9]+", " ")
-            .strip()
-            .replace(' ', '_');
-    return words.length() <= MAX_PHRASE
-        ? words
-        : words.substring(0, MAX_PHRASE + 1).replaceFirst("_[^_]*$", "");
+  /** A number or a constant in words. */
+  static String value(String text) {
+    return text.matches("-?(\\d.*|Infinity)|NaN")
+        ? Wording.number(text)
+        : Wording.cut(text.replaceAll("\\w+::|^\\([\\w :]+\\)", "").replace(" | ", " or "), 40);
   }
 
-  private static String unqualified(String name) {
-    return name.replaceFirst(".*::", "");
-  }
-
-  private static String effect(LibraryTest test) {
+  /** An error comes first, then the result of the call, what it changes, and later results. */
+  private static List<String> effects(LibraryTest test) {
+    String result = test.scenario().operations().get(test.key()).result().orElse("");
     List<Expectation> checks =
-        test.checks().stream().filter(it -> it.step() == test.key()).toList();
-    Optional<String> result = test.scenario().operations().get(test.key()).result();
-    Optional<String> message =
-        checks.stream()
-            .filter(
-                it ->
-                    it.kind() == LibraryTest.Kind.THROWS
-                        || (it.kind() == LibraryTest.Kind.TEXT
-                            && !it.member().isEmpty()
-                            && it.value().contains(" ")))
-            .map(
-                it ->
-                    it.kind() == LibraryTest.Kind.THROWS
-                        ? ("_throws_" + phrase(unqualified(it.member()))).replaceFirst("_$", "")
-                        : "_reports_" + phrase(it.value()))
-            .findFirst();
-    return message
-        .or(
-            () ->
-                checks.stream()
-                    .filter(it -> it.member().isEmpty() && it.variable().equals(result.orElse("")))
-                    .findFirst()
-                    .map(
-                        it ->
-                            switch (it.kind()) {
-                              case NUMBER, REAL, SAME ->
-                                  it.value().matches("-?[\\d.E-]{7,}")
-                                      ? ""
-                                      : "_returns_" + phrase(unqualified(it.value()));
-                              case NULL -> "_returns_NULL";
-                              case ITEM -> "_returns_item_" + it.value();
-                              case CALLS ->
-                                  "_calls_" + phrase(it.value().replaceFirst("(?s)\\(.*", ""));
-                              default -> "";
-                            }))
-        .orElse("");
-  }
-
-  /** An injected failure, the arguments of the call, and the call before it. */
-  private static List<String> causes(LibraryTest test) {
-    List<Scenario.Operation> before = test.scenario().operations().subList(0, test.key());
-    List<String> causes = new ArrayList<>();
-    before.stream()
-        .filter(it -> it.name().startsWith("farkas_fail_"))
-        .limit(1)
-        .forEach(
-            it ->
-                causes.add(
-                    "_when_%s_%s_fails"
-                        .formatted(
-                            it.name().replace("farkas_fail_", ""),
-                            words(test, it.arguments().firstEntry().getValue()))));
-    List<Map.Entry<String, ScenarioValue>> arguments =
-        List.copyOf(test.scenario().operations().get(test.key()).arguments().entrySet());
-    Stream<String> texts =
-        arguments.stream()
-            .filter(it -> !(it.getValue() instanceof ScenarioValue.Scalar))
-            .map(it -> words(test, it.getValue()));
-    Stream<String> nulls =
-        arguments.stream()
-            .filter(it -> it.getValue() instanceof ScenarioValue.Null)
-            .map(it -> "null_" + phrase(it.getKey()));
-    Stream<String> numbers =
-        arguments.stream()
-            .filter(it -> it.getValue() instanceof ScenarioValue.Scalar)
-            .map(
-                it ->
-                    words(test, it.getValue())
-                        .replaceFirst("^(?=\\d|minus)", phrase(it.getKey()) + "_"));
-    Stream.of(nulls, texts, numbers)
+        test.checks().stream().filter(it -> it.step() >= test.key()).toList();
+    Predicate<Expectation> own = it -> it.step() == test.key();
+    Predicate<Expectation> returned = it -> it.member().isEmpty() && it.variable().equals(result);
+    return Stream.of(
+            checks.stream().filter(own).flatMap(it -> error(it).stream()),
+            checks.stream().filter(own.and(returned)).flatMap(it -> result(it).stream()),
+            checks.stream()
+                .filter(own.and(returned.negate()))
+                .filter(it -> !it.variable().isEmpty() && !it.variable().equals(result))
+                .map(TestTitles::change),
+            checks.stream()
+                .filter(own.and(returned.negate()))
+                .filter(it -> it.variable().equals(result))
+                .flatMap(it -> words(it).map(("returns " + member(it) + " ")::concat).stream()),
+            checks.stream()
+                .filter(own.negate())
+                .filter(it -> it.member().isEmpty())
+                .flatMap(it -> words(it).map(value -> observed(test, it, value)).stream()))
         .flatMap(it -> it)
-        .filter(it -> !it.isEmpty())
-        .findFirst()
-        .ifPresent(it -> causes.add("_for_" + it));
-    before.reversed().stream()
-        .filter(it -> it.form() == Scenario.Form.CALL && !it.name().startsWith("farkas_"))
-        .findFirst()
-        .ifPresent(it -> causes.add("_after_" + withoutPrefixOf(test.function(), it.name())));
-    return causes.stream().limit(2).toList();
+        .distinct()
+        .toList();
   }
 
-  private static String withoutPrefixOf(String function, String other) {
-    if (other.contains("::")) {
-      return identifier(other).replaceFirst("^[^_]*_", "");
+  private static Optional<String> error(Expectation check) {
+    if (check.kind() == LibraryTest.Kind.THROWS) {
+      return Optional.of(("throws " + check.member().replaceFirst(".*::", "")).strip());
     }
-    int end = other.indexOf('_') + 1;
-    return function.startsWith(other.substring(0, end)) ? other.substring(end) : other;
+    boolean isError =
+        check.member().matches("(?i).*(err|status|message|msg|text).*")
+            && (check.kind() == LibraryTest.Kind.TEXT
+                ? check.value().contains(" ")
+                : check.value().matches("(?!.*(OK|NONE|SUCCESS))[A-Za-z].*_.*"));
+    return words(check).filter(_ -> isError).map("reports "::concat);
   }
 
-  private static String words(LibraryTest test, ScenarioValue value) {
-    return switch (value) {
-      case ScenarioValue.Scalar it -> phrase(unqualified(it.text()));
-      case ScenarioValue.Text it -> phrase(it.text());
-      case ScenarioValue.Address it
-          when test.scenario().objects().get(it.name()) instanceof ScenarioValue.Text text ->
-          phrase(text.text());
-      default -> "";
+  private static Optional<String> result(Expectation check) {
+    return check.kind() == LibraryTest.Kind.CALLS
+        ? Optional.of("calls " + check.value().replaceFirst("(?s)\\(.*", ""))
+        : words(check).map("returns "::concat);
+  }
+
+  private static String change(Expectation check) {
+    return "sets "
+        + (check.member().isEmpty() ? check.variable() : member(check))
+        + words(check).map(" to "::concat).orElse("");
+  }
+
+  private static String member(Expectation check) {
+    return check.member().replaceFirst(".*\\.", "");
+  }
+
+  private static String observed(LibraryTest test, Expectation check, String value) {
+    String observer = test.scenario().operations().get(check.step()).name();
+    return "gives %s %s"
+        .formatted(new LibraryInputs(test).withoutOwner(observer).replaceFirst("^get_?(?=.)", ""), value);
+  }
+
+  /** The expected value, if it is short. */
+  private static Optional<String> words(Expectation check) {
+    return switch (check.kind()) {
+      case NUMBER, REAL, SAME ->
+          Optional.of(value(check.value())).filter(it -> !it.matches("large|fraction|"));
+      case NULL -> Optional.of(Circumstance.NULL);
+      case ITEM -> Optional.of("item " + check.value());
+      case TEXT -> Optional.of(Wording.text(check.value()));
+      case NOT_NULL, BYTES, CHECKSUM, CALLS, DEVICE, THROWS -> Optional.empty();
     };
   }
 }

@@ -17,7 +17,7 @@ static int object_count;
 
 /* As org.farkas.library.text.LibraryTest.Kind. */
 enum check { IS_NUMBER, IS_REAL, IS_NULL, NOT_NULL, IS_SAME, IS_ITEM, IS_TEXT, HAS_BYTES, HAS_CHECKSUM, CALLS, DEVICE, THROWS };
-enum { MAX_TEXT = 400, MAX_BYTES = 48, FIRST_ELEMENT = 100, MAX_ELEMENTS = 4, WHOLE = 255 };
+enum { MAX_TEXT = 400, MAX_BYTES = 48, FIRST_ELEMENT = 100, MAX_ELEMENTS = 4, FIRST_NUMBER = 128, WHOLE = 255 };
 
 static struct observations {
   int count;
@@ -187,6 +187,19 @@ static void observe_bytes(struct object *object, int index, const byte *at, int 
   if (size > 0 && valid >= size && has_changed(object, index, start, size) && !quietly) observe(object->id, object->part, index, HAS_BYTES, 0, start, size);
 }
 
+/* The first elements of an array of integers, whose length the next field holds. */
+static void observe_numbers(struct object *object, int index, const byte *at, int quietly) {
+  const struct field *fields = &types[object->type].fields[index];
+  const byte *start = *(byte **)(at + fields[0].offset);
+  unsigned long count = 0;
+  memcpy(&count, at + fields[1].offset, fields[1].size);
+  int size = MIN(count, MAX_ELEMENTS) * fields[0].size;
+  if (!size || !is_readable(start) || !is_readable(start + size - 1) || !has_changed(object, index, start, size) || quietly) return;
+  for (int i = 0; i < MIN(count, MAX_ELEMENTS); i++) {
+    observe_field(object, FIRST_NUMBER + index * MAX_ELEMENTS + i, (struct field){NUMBER, 0, fields[0].size, fields[0].is_signed}, start + i * fields[0].size);
+  }
+}
+
 /* Observes what has changed in an object; with `quietly`, it only takes note. */
 static void observe_object(struct object *object, int quietly) {
   const struct type *type = &types[object->type];
@@ -217,6 +230,7 @@ static void observe_object(struct object *object, int quietly) {
     for (int i = 0; i < type->field_count && (!type->is_class || object->state == LIVE) && is_alive(object) && is_readable(at + type->size - 1); i++) {
       struct field field = type->fields[i];
       if (field.role == LENGTH) observe_bytes(object, i, at, quietly);
+      else if (field.role == CELL) observe_numbers(object, i, at, quietly);
       else if (has_changed(object, i, at + field.offset, field.size) && !quietly) observe_field(object, i, field, at + field.offset);
     }
   }

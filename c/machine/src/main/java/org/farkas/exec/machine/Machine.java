@@ -305,7 +305,8 @@ public final class Machine {
         run.vouchedWords(),
         completed(run.state()).isEmpty(),
         run.state().inputState().unplanned().unfaithful().isEmpty(),
-        run.state().instructions());
+        run.state().instructions(),
+        run.state().inputState().callCounts());
   }
 
   /** The inputs with the reads that end their waiting loops, if they wait and then return. */
@@ -418,7 +419,8 @@ public final class Machine {
       int vouchedWords,
       boolean stubsWriteOutputs,
       boolean faithful,
-      long instructions) {}
+      long instructions,
+      Map<String, Integer> stubCalls) {}
 
   private record Ended(State state, PathEnd end, int vouchedWords) {}
 

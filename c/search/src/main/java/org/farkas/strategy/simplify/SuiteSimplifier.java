@@ -1,5 +1,8 @@
 package org.farkas.strategy.simplify;
 
+import org.farkas.testcase.cpp.CppObstacles;
+import org.farkas.exec.stubs.StubFailures;
+import org.farkas.criteria.Purposes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -50,10 +53,10 @@ import org.farkas.trace.Trace;
 import org.farkas.trace.TraceReader;
 
 /**
- * Simplifies the tests of a suite. A simpler test ends the same way and shows the same rows of
- * decisions and the same labels of switches as the test did before, so whatever the ledger says of
- * it stays true. The machine judges while values are tried; what comes out is confirmed by a native
- * run, else the test stays as it was.
+ * Simplifies the tests of a suite. A simpler test ends the same way, and shows the same rows of
+ * decisions and the same labels of switches. An example keeps only its {@linkplain Purposes
+ * purpose} among these, and gets no further failure of a stub. The machine judges while values are
+ * tried; what comes out is confirmed by a native run, else the test stays as it was.
  */
 public final class SuiteSimplifier {
   /** However much budget is left: nobody waits long for looks. */
@@ -118,11 +121,20 @@ public final class SuiteSimplifier {
 
   private long tracedWords;
 
+  private final StubFailures failures;
+  private final Purposes<Object> purposes = new Purposes<>();
+
+  /** The numbers of the tests that keep only their purposes, and all that these show. */
+  private final Set<Integer> examples = new HashSet<>();
+
+  private final Set<Object> shownByExamples = new HashSet<>();
+
   private SuiteSimplifier(
       UnitTask task, StrategyResult found, int tests, Budget budget, boolean reserved) {
     this.task = task;
     this.budget = budget.slice(MAX_MILLIS);
     this.machine = task.machine();
+    this.failures = new StubFailures(task.module(), task.source());
     this.reader = new TraceReader(task.source());
     this.mutants = new BoundaryMutants(task.with(this.budget));
     this.plain = new PlainValues(task.options());
@@ -145,15 +157,23 @@ public final class SuiteSimplifier {
     this.waiting = tests;
   }
 
+  /** What a simpler test keeps. */
+  public enum Keeps {
+    /** All its rows and labels, so whatever a ledger says of it stays true. */
+    PATH,
+    /** Those that no other kept test shows. A ledger must credit it again. */
+    PURPOSE
+  }
+
   /**
-   * What was found, with simpler inputs.
+   * What was found, with simpler inputs and the same paths.
    *
    * @param kept numbers of the tests that the suite will hold; others stay as they are
    * @param budget when it ends, the remaining tests of C stay as they are
    */
   public static StrategyResult simplified(
       UnitTask task, StrategyResult found, Set<Integer> kept, Budget budget) {
-    return simplified(task, found, kept, budget, true);
+    return simplified(task, found, kept, budget, true, Keeps.PATH);
   }
 
   /**
@@ -162,47 +182,59 @@ public final class SuiteSimplifier {
    * @param reserved whether tests of C++ get some counted work after the end of the budget
    */
   public static StrategyResult simplified(
-      UnitTask task, StrategyResult found, Set<Integer> kept, Budget budget, boolean reserved) {
+      UnitTask task,
+      StrategyResult found,
+      Set<Integer> kept,
+      Budget budget,
+      boolean reserved,
+      Keeps keeps) {
     SuiteSimplifier simplifier =
         new SuiteSimplifier(task, found, kept.size() + found.findings().size(), budget, reserved);
+    if (keeps == Keeps.PURPOSE) {
+      found.candidates().stream()
+          .filter(it -> kept.contains(it.number()) && simplifier.isExample(it))
+          .forEach(simplifier::takeExample);
+    }
     // The rank of a finding depends on its inputs.
     List<Finding> findings = found.findings().stream().map(simplifier::finding).toList();
     List<Candidate> candidates =
         found.candidates().stream()
-            .map(each -> kept.contains(each.number()) ? simplifier.candidate(each) : each)
+            .map(each -> kept.contains(each.number()) ? simplifier.simpler(each) : each)
             .toList();
     return found.with(candidates, findings, simplifier.mismatches);
   }
 
-  /**
-   * What of a run must stay as it was.
-   *
-   * @param shown empty where only the end matters
-   * @param mutants the boundaries whose mutants it kills
-   * @param faithful whether its stubs follow their summaries
-   */
-  private record Essence(
-      PathEnd end, Optional<Observations> shown, List<Target> mutants, boolean faithful) {
-    boolean isIn(PathEnd other, Observations seen) {
-      return sameEnd(end, other)
-          && shown
-              .map(s -> s.rows().equals(seen.rows()) && s.selections().equals(seen.selections()))
-              .orElse(true);
-    }
+  /** Whether any suite can hold a test, so that it may stand for others. */
+  private boolean isExample(Candidate test) {
+    return test.clean()
+        && test.faithful()
+        && test.run().undefinedOperations() == 0
+        && test.run().end().equals(RunEnd.RETURNED)
+        && !Played.isIn(test.inputs(), task.source())
+        && !test.inputs().kind().readsVolatile()
+        && CppObstacles.of(test.inputs(), test.run()).isEmpty();
+  }
 
-    private static boolean sameEnd(PathEnd one, PathEnd other) {
-      return switch (one) {
-        case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Aborted _ -> one.equals(other);
-        case PathEnd.Undefined u ->
-            other instanceof PathEnd.Undefined o
-                && u.kind() == o.kind()
-                && u.where().equals(o.where())
-                && u.guessedSubject().equals(o.guessedSubject());
-        case PathEnd.Cut cut when cut.stopped() -> one.equals(other);
-        // Where the machine itself gave up there is nothing to compare.
-        case PathEnd.Unsupported _, PathEnd.Bound _, PathEnd.Approximate _, PathEnd.Cut _ -> false;
-      };
+  private void takeExample(Candidate test) {
+    Set<Object> shown = relevant(test.usable()).all();
+    examples.add(test.number());
+    shownByExamples.addAll(shown);
+    purposes.put(test.number(), shown);
+  }
+
+  private Predicate<Observations> toShow(Candidate test) {
+    if (!examples.contains(test.number())) {
+      return relevant(test.usable())::equals;
     }
+    // A test that the suite needs for something else keeps its path.
+    Set<Object> purpose =
+        Optional.of(purposes.of(test.number()))
+            .filter(it -> !it.isEmpty())
+            .orElseGet(() -> relevant(test.usable()).all());
+    return seen -> {
+      Set<Object> all = seen.all();
+      return all.containsAll(purpose) && shownByExamples.containsAll(all);
+    };
   }
 
   private void beginTest() {
@@ -211,12 +243,22 @@ public final class SuiteSimplifier {
     maxInstructions = MAX_INSTRUCTIONS;
   }
 
+  private Candidate simpler(Candidate before) {
+    Candidate after = candidate(before);
+    if (examples.contains(after.number())) {
+      purposes.put(after.number(), relevant(after.usable()).all());
+    }
+    return after;
+  }
+
   private Candidate candidate(Candidate before) {
     beginTest();
     boolean endless = before.run().end().kind() == RunEnd.Kind.TIMEOUT; // nothing to compare with
+    boolean example = examples.contains(before.number());
+    int failing = failures.count(before.inputs(), before.run().stubCalls());
     if (endless
         || (!before.clean() && before.run().undefinedOperations() > 0)
-        || isOver(before.inputs())) {
+        || (isOver(before.inputs()) && !(example && failing > 0))) {
       return before;
     }
     if (before.nativeOnly()) {
@@ -224,21 +266,31 @@ public final class SuiteSimplifier {
     }
     ConcreteRun old = machine.runConcretely(before.inputs(), MAX_INSTRUCTIONS);
     maxInstructions = Math.min(MAX_INSTRUCTIONS, 2 * old.instructions() + 20_000);
-    Essence essence =
+    Essence first =
         new Essence(
             old.end(),
-            Optional.of(relevant(before.usable())),
+            toShow(before),
             task.ledger().items().stream()
                 .filter(each -> task.ledger().prefers(each, before.number()))
                 .toList(),
-            old.unfaithful().isEmpty());
-    InputVector shrunk =
-        entryShrinker(essence).withoutPointlessCalls(shrink(before.inputs(), essence));
+            old.unfaithful().isEmpty(),
+            example ? failing : Integer.MAX_VALUE);
+    InputVector start =
+        example && failing > 0
+            ? new SucceedingStubs(task, machine)
+                .stated(before.inputs(), it -> holds(it, first.withFailures(Integer.MAX_VALUE)))
+            : before.inputs();
+    Essence essence =
+        start == before.inputs()
+            ? first
+            : first.withFailures(
+                failures.count(start, machine.course(start, MAX_INSTRUCTIONS).stubCalls()));
+    InputVector shrunk = entryShrinker(essence).withoutPointlessCalls(shrink(start, essence));
     if (shrunk == before.inputs()) {
       return before;
     }
-    NativeRun first = task.runner().run(shrunk, task.testTimeoutMillis());
-    boolean worse = first.undefinedOperations() > before.run().undefinedOperations();
+    NativeRun trial = task.runner().run(shrunk, task.testTimeoutMillis());
+    boolean worse = trial.undefinedOperations() > before.run().undefinedOperations();
     InputVector simpler =
         worse
             ? shrinkNatively(
@@ -247,7 +299,7 @@ public final class SuiteSimplifier {
                 it -> it.undefinedOperations() <= before.run().undefinedOperations())
             : shrunk;
     ConcreteRun run = machine.runConcretely(simpler, MAX_INSTRUCTIONS);
-    NativeRun confirmed = worse ? task.runner().run(simpler, task.testTimeoutMillis()) : first;
+    NativeRun confirmed = worse ? task.runner().run(simpler, task.testTimeoutMillis()) : trial;
     return confirmedTrace(simpler, run, confirmed, essence)
         .map(
             usable ->
@@ -297,7 +349,7 @@ public final class SuiteSimplifier {
       return before.kind().equals(Faults.REPORTED) ? before : nativeShrinker().finding(before);
     }
     Essence essence =
-        new Essence(old.end(), Optional.empty(), List.of(), old.unfaithful().isEmpty());
+        new Essence(old.end(), _ -> true, List.of(), old.unfaithful().isEmpty(), Integer.MAX_VALUE);
     InputVector simpler =
         before.kind().equals(Faults.REPORTED)
             ? shrinkNatively(
@@ -418,6 +470,7 @@ public final class SuiteSimplifier {
         && run.stubsWriteOutputs()
         && (run.faithful() || !essence.faithful())
         && essence.isIn(run.end(), relevant(run.trace()))
+        && failures.count(inputs, run.stubCalls()) <= essence.failures()
         && (essence.mutants().isEmpty() || kills(inputs, essence.mutants()));
   }
 

@@ -1,5 +1,7 @@
 package org.farkas.strategy.strengthen;
 
+import org.farkas.testcase.StubCall;
+import org.farkas.exec.stubs.StubFailures;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,18 +37,25 @@ final class Entry {
   private final Machine machine;
   private final TraceReader reader;
   private final Confirmer confirmer;
+  private final StubFailures failures;
 
   Entry(UnitTask unit) {
     this.task = unit.with(unit.ledger().fresh(), unit.budget(), List.of()).withoutProgress();
     this.plain = new PlainValues(task.options());
     this.machine = task.machine(Simplifications.newContext());
     this.reader = new TraceReader(task.source());
+    this.failures = new StubFailures(task.module(), task.source());
     this.confirmer = new Confirmer(task, machine);
   }
 
   /** Whether the inputs keep to all that the user says of them. */
   boolean allows(InputVector inputs) {
     return ContractWalk.keeps(inputs, task.options()) && Precondition.meant(task, machine, inputs);
+  }
+
+  /** The calls of stubs that fail in the plan of some inputs. */
+  List<StubCall> statedFailures(InputVector inputs) {
+    return failures.planned(inputs);
   }
 
   /** Empty unless the inputs are allowed, and the machine is sure that the call returns. */

@@ -106,7 +106,9 @@ final class SetUpReduction {
   /** Each removes one part. */
   private List<UnaryOperator<InputVector>> parts() {
     List<UnaryOperator<InputVector>> parts = new ArrayList<>();
+    // The rows of a stub that fails stay, even if it would fail without them.
     Set<String> later = new HashSet<>();
+    test.entry.statedFailures(inputs).forEach(call -> later.add(call.function()));
     for (StubCall call : inputs.stubCalls().reversed()) {
       call.outputs().tailMap(0).values().forEach(id -> parts.add(it -> withoutOutput(it, id)));
       if (!call.function().startsWith(CppStub.PREFIX) && later.add(call.function())) {

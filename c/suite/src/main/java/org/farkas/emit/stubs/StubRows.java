@@ -73,7 +73,10 @@ public final class StubRows {
     int last = calls.stream().mapToInt(StubCall::call).max().orElse(-1);
     Map<Integer, StubCall> byNumber = new HashMap<>();
     calls.forEach(call -> byNumber.putIfAbsent(call.call(), call));
-    while (last > 0 && isDefault(stub, byNumber.get(last), inputs)) {
+    // A zero after other results may be the failure that the test is about.
+    while (last > 0
+        && isDefault(stub, byNumber.get(last), inputs)
+        && isDefault(stub, byNumber.get(last - 1), inputs)) {
       last--;
     }
     for (int i = 0; i <= last; ) {

@@ -13,7 +13,7 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.delivery.StoredSeeds;
-import org.farkas.app.delivery.TestedCalls;
+import org.farkas.app.delivery.names.PlannedNames;
 import org.farkas.app.generate.SearchResults;
 import org.farkas.app.project.findings.FindingRanks;
 import org.farkas.app.rerun.ChangedBehaviour;
@@ -191,7 +191,7 @@ final class NamedFunctionRun {
             seeds.numbers(result),
             paths,
             each -> ranks.getOrDefault(each, ModuleReport.Rank.FAULT)),
-        TestedCalls.described(plan, unit.ledger(), engine.source(), result.candidates()),
+        PlannedNames.of(plan, unit.ledger(), engine, result.candidates()),
         seeds.notKept(result),
         this::replace);
   }
@@ -208,6 +208,7 @@ final class NamedFunctionRun {
   private SuitePlan plan(StrategyResult found, Set<Integer> lastResort) {
     return SearchResults.plan(
         found,
+        engine.stubFailures(),
         seeds.numbers(found),
         lastResort,
         unit.ledger(),

@@ -94,7 +94,7 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
       CLibrary old, ProjectTexts texts, Set<String> functions, long millis) throws IOException {
     LibrarySeeds seeds = new LibrarySeeds(old, texts);
     Path engine = old.engine();
-    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
+    List<LibraryTest> found = new ArrayList<>();
     for (LibraryTest each :
         LibrarySearch.run(
                 engine,
@@ -108,9 +108,11 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
             .tests()) {
       if (!Collections.disjoint(called(each), functions)
           && called(each).stream().noneMatch(it -> it.startsWith("farkas_fail_"))) {
-        tests.put(TestTitles.of(each, tests::containsKey), each);
+        found.add(each);
       }
     }
+    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
+    TestTitles.of(found, _ -> false).forEach(it -> tests.put(it, found.get(tests.size())));
     return tests;
   }
 

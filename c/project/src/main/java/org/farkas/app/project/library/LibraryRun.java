@@ -300,16 +300,18 @@ final class LibraryRun {
     Set<String> taken = new HashSet<>(suite.text().words());
     SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
     List<String> order = library.api().operations().stream().map(ApiOperation::name).toList();
-    for (LibraryTest each :
+    Set<String> scenarios = new HashSet<>();
+    List<LibraryTest> useful =
         found.tests().stream()
             .map(it -> it.about(it.function()))
-            .filter(LibraryTest::checksSomething)
+            .filter(it -> it.checksSomething() && scenarios.add(it.scenario().id()))
             .sorted(Comparator.comparingInt(it -> order.indexOf(it.function())))
-            .toList()) {
-      String title = TestTitles.of(each, it -> taken.contains("test_" + it));
-      if (taken.add("test_" + title) && record.add("test_" + title, each)) {
-        tests.put(title, each);
-        added.put("test_" + title, each);
+            .toList();
+    List<String> titles = TestTitles.of(useful, it -> taken.contains("test_" + it));
+    for (int i = 0; i < useful.size(); i++) {
+      if (record.add("test_" + titles.get(i), useful.get(i))) {
+        tests.put(titles.get(i), useful.get(i));
+        added.put("test_" + titles.get(i), useful.get(i));
       }
     }
     faults.addAll(found.faults());

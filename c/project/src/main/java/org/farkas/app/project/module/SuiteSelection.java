@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.delivery.TestedCalls;
+import org.farkas.app.delivery.names.PlannedNames;
 import org.farkas.app.generate.SearchResults;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
@@ -52,7 +52,7 @@ final class SuiteSelection {
             .filter(test -> test.clean() && module.kept.contains(test.inputs()))
             .collect(Collectors.toMap(Candidate::inputs, Candidate::number, Math::min));
     Set<Integer> kept = new HashSet<>(first.values());
-    return SearchResults.plan(result, kept, leftOut, ledger, decisions(ledger), work, whole);
+    return SearchResults.plan(result, module.engine.stubFailures(), kept, leftOut, ledger, decisions(ledger), work, whole);
   }
 
   /** Tells the ledger which tests kill the mutants of its boundary targets. */
@@ -71,8 +71,7 @@ final class SuiteSelection {
   }
 
   /**
-   * The plan with the tests in the order of their numbers. The names have no numbers, so a new test
-   * renames no other one.
+   * The plan with the tests in the order of their numbers. Committed tests keep their names.
    */
   static SuitePlan named(
       List<Integer> chosen,
@@ -99,27 +98,13 @@ final class SuiteSelection {
                 each ->
                     "finding_" + each.inputs().kind().unit() + "_" + SuitePlan.words(each.kind()))
             .toList();
-    SuitePlan plan =
-        TestedCalls.described(
-            new SuitePlan(planned, findingNames, false), ledger, module.engine.source(), tests);
-    Set<String> given = new HashSet<>();
-    List<SuitePlan.PlannedTest> all = new ArrayList<>();
-    for (SuitePlan.PlannedTest test : plan.tests()) {
-      String name =
-          module
-              .suite()
-              .nameOf(tests.get(test.test()).inputs())
-              .filter(it -> test.clean() && given.add(it))
-              .orElseGet(
-                  () ->
-                      Stream.iterate(1, i -> i + 1)
-                          .map(i -> test.name() + (i == 1 ? "" : "_" + i))
-                          .filter(it -> !module.suite().isTaken(it) && given.add(it))
-                          .findFirst()
-                          .orElseThrow());
-      all.add(test.described(name, test.title(), test.mutant()));
-    }
-    return plan.withTests(all);
+    return PlannedNames.of(
+        new SuitePlan(planned, findingNames, false),
+        ledger,
+        module.engine,
+        tests,
+        module.suite()::isTaken,
+        test -> module.suite().nameOf(test.inputs()).filter(_ -> test.clean()));
   }
 
   /**

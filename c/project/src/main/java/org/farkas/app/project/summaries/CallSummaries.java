@@ -198,13 +198,15 @@ final class CallSummaries {
               || Loops.of(FunctionGraph.of(flow.function), FunctionGraph.ENTRY).loops().isEmpty();
       return handler ? StubSummary.of(new FailsAssertion()) : StubSummary.NONE;
     }
+    ResultFacts results = new ResultFacts(flow, this);
     return new StubSummary(
-        Stream.of(
-                new AllocationFacts(flow, this).all(),
-                new ResultFacts(flow, this).all(),
-                new OutputFacts(flow, this).all(),
-                new PointerFacts(flow, this).all())
-            .flatMap(facts -> facts)
-            .toList());
+            Stream.of(
+                    new AllocationFacts(flow, this).all(),
+                    results.all(),
+                    new OutputFacts(flow, this).all(),
+                    new PointerFacts(flow, this).all())
+                .flatMap(facts -> facts)
+                .toList())
+        .orElse(results.convention().map(StubSummary::of).orElse(StubSummary.NONE));
   }
 }

@@ -2,6 +2,10 @@ package org.farkas.app.project.summaries;
 
 import static org.farkas.source.stubs.StubSummary.ABSENT;
 
+import org.farkas.source.stubs.StubSummary.Allocates;
+import org.farkas.source.stubs.StubSummary.Success;
+import org.farkas.source.stubs.StubSummary.Succeeds;
+import org.farkas.exec.stubs.ErrorPaths;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,6 +37,27 @@ record ResultFacts(FunctionFlow flow, CallSummaries calls) {
         };
     return Stream.concat(
         result.stream(), setsErrno() ? Stream.of(new SetsErrno()) : Stream.empty());
+  }
+
+  /** What success is, if the function gives up when an allocation or another callee fails. */
+  Optional<Succeeds> convention() {
+    if (!(flow.function.result() instanceof Type.Int)) {
+      return Optional.empty();
+    }
+    Set<Long> failures = new TreeSet<>();
+    for (ErrorPaths.Site site : ErrorPaths.sitesIn(flow.function)) {
+      failureOf(calls.of(site.call(), flow)).flatMap(site::returnedAfter).ifPresent(failures::add);
+    }
+    return failures.equals(Set.of(0L))
+        ? Optional.of(new Succeeds(Success.NOT_ZERO))
+        : Optional.of(new Succeeds(Success.ZERO))
+            .filter(_ -> !failures.isEmpty() && failures.stream().allMatch(it -> it > 0));
+  }
+
+  private static Optional<Long> failureOf(StubSummary callee) {
+    return callee.first(Allocates.class).isPresent() || callee.has(new Succeeds(Success.NOT_ZERO))
+        ? Optional.of(0L)
+        : Optional.of(1L).filter(_ -> callee.has(new Succeeds(Success.ZERO)));
   }
 
   private boolean neverNull() {

@@ -1,4 +1,4 @@
-package org.farkas.app.delivery;
+package org.farkas.app.delivery.names;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,12 +15,14 @@ import java.util.stream.Stream;
 import org.farkas.base.WeakIdentityCache;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
-import org.farkas.criteria.names.TestNames;
-import org.farkas.criteria.names.TestedCall;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.emit.values.InputSpellings;
-import org.farkas.search.Candidate;
+import java.util.regex.Pattern;
+import org.farkas.app.delivery.Masks;
+import org.farkas.model.RunEnd;
+import org.farkas.search.UnknownBytes;
+import org.farkas.testcase.InputVector;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
@@ -44,92 +46,91 @@ import org.farkas.testcase.calls.PreparedInputs;
 import org.farkas.testcase.calls.Repetitions;
 import org.jspecify.annotations.NullMarked;
 
-/** Says what the unit does in a test of C or C++, for the test's name. */
+/** Says what the unit does in a run of C or C++, for a test's name. */
 @NullMarked
-public final class TestedCalls {
-  /** By run, and by whether it is clean. A test is named for its function, and for its module. */
-  private static final WeakIdentityCache<NativeRun, Map<Boolean, TestedCall>> CALLS =
-      new WeakIdentityCache<>(_ -> new ConcurrentHashMap<>());
+final class CallEffects {
+  /** The name of a constant for success. */
+  private static final String OK = "(?!\\w*NOT?_?OK)(\\w+_)?(OK|SUCCESS|NO_?ERR(OR)?)";
+
+  private static final Pattern PLAIN_RESULT = Pattern.compile("returns (0|" + OK + ")");
+  private static final Pattern FAILURE =
+      Pattern.compile("(?i)returns (-.*|negative|null)|.*(err|fail|invalid|throws).*");
+  private static final String NOTHING = "changes nothing";
 
   private final SourceModel source;
-  private final Candidate test;
+  private final InputVector inputs;
+  private final NativeRun run;
   private final FunctionInfo unit;
-  private final InputFacts facts;
+  private final InputSpellings spellings;
   private final SkippedBytes skipped;
 
-  private TestedCalls(SourceModel source, Candidate test) {
+  CallEffects(SourceModel source, InputVector inputs, NativeRun run, UnknownBytes unknown) {
     this.source = source;
-    this.test = test;
-    this.unit = source.function(test.inputs().kind().unit()).orElseThrow();
-    this.facts =
-        new InputFacts(source, test, new InputSpellings(source, source.constants(), test.inputs()));
-    this.skipped = Masks.of(test.unknown());
+    this.inputs = inputs;
+    this.run = run;
+    this.unit = source.function(inputs.kind().unit()).orElseThrow();
+    this.spellings = new InputSpellings(source, source.constants(), inputs);
+    this.skipped = Masks.of(unknown);
   }
 
-  /** The plan with the final names and the titles of its tests. */
-  public static SuitePlan described(
-      SuitePlan plan, Ledger ledger, SourceModel source, List<Candidate> tests) {
-    Map<Integer, Candidate> byNumber = new HashMap<>();
-    tests.forEach(each -> byNumber.put(each.number(), each));
-    return TestNames.described(
-        plan, ledger, number -> callOf(source, Objects.requireNonNull(byNumber.get(number))));
+  String function() {
+    return unit.qualifiedName();
   }
 
-  private static TestedCall callOf(SourceModel source, Candidate test) {
-    return CALLS
-        .get(test.run())
-        .computeIfAbsent(test.clean(), _ -> new TestedCalls(source, test).call());
-  }
-
-  private TestedCall call() {
-    String behaviour = test.clean() ? behaviour() : "fails";
-    return new TestedCall(
-        unit.name(),
-        unit.qualifiedName(),
-        behaviour,
-        facts.inputs(),
-        setUp(),
-        ConditionWords.of(source)::wordsFor);
-  }
-
-  private String setUp() {
+  /** The last call before that of the unit. */
+  Optional<String> setUp() {
     return unit.cpp()
         .flatMap(CppFunction::entry)
         .flatMap(this::lastPreparation)
         .or(
             () ->
-                Preparation.named(test.inputs().layout().function(), source).stream()
+                Preparation.named(inputs.layout().function(), source).stream()
                     .flatMap(it -> it.steps().reversed().stream())
-                    .flatMap(it -> PreparedInputs.callOf(test.inputs(), it).stream())
+                    .flatMap(it -> PreparedInputs.callOf(inputs, it).stream())
                     .findFirst()
-                    .map(it -> "after " + it.function().name()))
-        .orElse("");
+                    .map(it -> it.function().name()));
+  }
+
+  boolean succeeds() {
+    String effect = all().getFirst();
+    return run.end().kind() == RunEnd.Kind.RETURNED
+        && !effect.equals(NOTHING)
+        && (PLAIN_RESULT.matcher(effect).matches() || !FAILURE.matcher(effect).matches());
+  }
+
+  /** At least one effect, the most telling first. */
+  List<String> all() {
+    return switch (run.end().kind()) {
+      case EXITED -> List.of("exits with " + run.end().code());
+      case ABORTED -> List.of("aborts");
+      case CRASHED -> List.of("crashes");
+      case TIMEOUT, STOPPED -> List.of("does not return");
+      case RETURNED -> ofReturn();
+    };
   }
 
   /** A code for success says less than what the call has done. */
-  private String withEffect(String result) {
-    return result.matches("returns (0|" + ConditionWords.OK + ")")
-            && !test.inputs().kind().isPrepared()
-        ? result + change().map(" and "::concat).orElse("")
-        : result;
-  }
-
-  private String behaviour() {
-    return switch (test.run().end().kind()) {
-      case EXITED -> "exits with " + test.run().end().code();
-      case ABORTED -> "aborts";
-      case CRASHED -> "crashes";
-      case TIMEOUT, STOPPED -> "does not return";
-      case RETURNED ->
-          test.run()
-              .returned()
-              .flatMap(this::result)
-              .map(this::withEffect)
-              .or(this::change)
-              .or(this::commandCalled)
-              .or(this::effectOnObject)
-              .orElse("");
-    };
+  private List<String> ofReturn() {
+    Optional<String> result = run.returned().flatMap(this::result);
+    boolean plain =
+        result.filter(PLAIN_RESULT.asMatchPredicate()).isPresent() && !inputs.kind().isPrepared();
+    List<String> changes = changes();
+    List<String> all =
+        Stream.of(
+                changes.stream().filter(_ -> plain).limit(1),
+                result.stream(),
+                changes.stream(),
+                commandsCalled(),
+                effectOnObject().stream())
+            .flatMap(it -> it)
+            .distinct()
+            .toList();
+    boolean silent =
+        unit.cpp().isEmpty()
+            && unit.type().result() instanceof CType.Void
+            && run.stubCalls().values().stream().allMatch(it -> it == 0)
+            && run.after().equals(inputs.values());
+    return all.isEmpty() ? List.of(silent ? NOTHING : "runs") : all;
   }
 
   private Optional<String> result(ObjectValue returned) {
@@ -138,11 +139,11 @@ public final class TestedCalls {
       return result(entry.get(), returned);
     }
     CType type = unit.type().result();
-    int last = test.inputs().kind().calls() - 1;
-    while (last > 0 && Repetitions.times(test.inputs(), last) == 0) {
+    int last = inputs.kind().calls() - 1;
+    while (last > 0 && Repetitions.times(inputs, last) == 0) {
       last--;
     }
-    return returns(type, returned, last * type.sizeBytes(), facts.spellings().ofResult(unit));
+    return returns(type, returned, last * type.sizeBytes(), spellings.ofResult(unit));
   }
 
   private Optional<String> result(CppEntry entry, ObjectValue returned) {
@@ -193,36 +194,34 @@ public final class TestedCalls {
     return (int) type.sizeBytes() * Byte.SIZE;
   }
 
-  /** The first scalar that the call changes; one whose new value has a name is preferred. */
-  private Optional<String> change() {
+  /** The scalars that the call changes. Those whose new values have names come first. */
+  private List<String> changes() {
     List<String> changes = new ArrayList<>();
-    for (InputObject object : facts.smallObjects().toList()) {
-      ObjectValue before = test.inputs().values().get(object.id());
-      if (object.id() >= test.run().after().size()
+    for (InputObject object : InputFacts.smallObjects(source, inputs).filter(it -> !it.holdsInput()).toList()) {
+      ObjectValue before = inputs.values().get(object.id());
+      if (object.id() >= run.after().size()
           || !(object.origin() instanceof InputObject.Pointee
               || object.origin() instanceof InputObject.Global)) {
         continue;
       }
-      ObjectValue after = test.run().after().get(object.id());
+      ObjectValue after = run.after().get(object.id());
       for (ScalarCell cell : before.equals(after) ? List.<ScalarCell>of() : ScalarCell.of(object)) {
         if (after.sizeBytes() == before.sizeBytes()
             && cell.get(before) != cell.get(after)
-            && Effect.in(test.inputs())
+            && Effect.in(inputs)
                 .noneMatch(
                     it ->
                         (long) it.offset() * Byte.SIZE == cell.bitOffset()
-                            && it.object(test.inputs().layout())
+                            && it.object(inputs.layout())
                                 .filter(played -> played.id() == object.id())
                                 .isPresent())
             && !skipped.ofObject(object.id()).touches(cell.bitOffset() / Byte.SIZE, 1)) {
           String name =
-              facts
-                  .label(cell.path())
+              InputFacts.label(inputs, cell.path())
                   .replaceAll("\\[\\d+]|\\{\\d+}|.*(\\.|->)|\\*|\\w*_(new|call)\\d_", "");
           Optional<String> value =
-              facts
-                  .spelled(cell, after, object)
-                  .filter(text -> text.matches("-?[A-Za-z].*") && !cell.path().endsWith("]"));
+              InputFacts.spelled(cell.type(), after, cell.bitOffset(), cell.bitWidth(), spellings.of(object.id()))
+                  .filter(text -> !text.matches("large|negative|fraction") && !cell.path().endsWith("]"));
           changes.add("sets " + name + value.map(text -> " to " + text).orElse(""));
         }
       }
@@ -232,27 +231,28 @@ public final class TestedCalls {
     return changes.stream()
         .filter(
             it ->
-                !test.inputs().kind().isPrepared()
+                !inputs.kind().isPrepared()
                     || named.isEmpty()
                     || named.contains(it.split(" ", -1)[1]))
-        .min(Comparator.comparing(text -> !text.contains(" to ")));
+        .distinct()
+        .sorted(Comparator.comparing(text -> !text.matches(".* to -?[A-Za-z].*")))
+        .toList();
   }
 
   /** A function without source and without a result is called for its effect. */
-  private Optional<String> commandCalled() {
-    return test.run().stubCalls().entrySet().stream()
+  private Stream<String> commandsCalled() {
+    return run.stubCalls().entrySet().stream()
         .filter(calls -> calls.getValue() > 0 && unit.cpp().isEmpty())
-        .filter(_ -> !test.inputs().kind().isPrepared()) // the run also counts the set-up's calls
+        .filter(_ -> !inputs.kind().isPrepared()) // the run also counts the set-up's calls
         .flatMap(calls -> source.function(calls.getKey()).stream())
         .filter(stub -> stub.type().result() instanceof CType.Void)
-        .map(stub -> "calls " + stub.spelling())
-        .findFirst();
+        .map(stub -> "calls " + stub.spelling());
   }
 
   /** What a constructor, destructor or method of C++ does if it returns no number. */
   private Optional<String> effectOnObject() {
     CppEntry entry = unit.cpp().flatMap(CppFunction::entry).orElse(null);
-    ObjectValue returned = test.run().returned().orElse(null);
+    ObjectValue returned = run.returned().orElse(null);
     if (entry == null || returned == null) {
       return Optional.empty();
     }
@@ -267,7 +267,7 @@ public final class TestedCalls {
           .or(() -> Optional.of("returns a result"));
     }
     Set<String> written =
-        entry.effects().written().stream().map(TestedCalls::stem).collect(Collectors.toSet());
+        entry.effects().written().stream().map(CallEffects::stem).collect(Collectors.toSet());
     List<CppEntry.View> views =
         entry.unit().arguments().stream()
             .flatMap(
@@ -333,7 +333,7 @@ public final class TestedCalls {
 
   /** The run also counts the calls of the set-up. Commands say more than queries. */
   private Optional<String> stubCalled(CppEntry entry) {
-    return test.run().stubCalls().entrySet().stream()
+    return run.stubCalls().entrySet().stream()
         .filter(calls -> calls.getValue() > 0 && calls.getKey().startsWith(CppStub.PREFIX))
         .flatMap(calls -> source.function(calls.getKey()).stream())
         .filter(stub -> !stub.name().matches(".*destroy_.*|(.*[._])?(\\w+)_\\2(_\\d+)?"))
@@ -345,7 +345,7 @@ public final class TestedCalls {
   }
 
   /** The name by which the unit calls a stub, if it may do so. */
-  private static Optional<String> callee(CppEntry entry, String symbol) {
+  static Optional<String> callee(CppEntry entry, String symbol) {
     return entry.effects().callees().stream()
         .filter(name -> name.matches("_*[A-Za-z]\\w*"))
         .filter(name -> symbol.matches(".*[._]%s(_\\d+)?".formatted(name.replaceFirst("^_+", ""))))
@@ -357,12 +357,10 @@ public final class TestedCalls {
         || !(entry.unit().arguments().getFirst() instanceof CppArgument.Instance object)) {
       return Optional.empty();
     }
-    return Optional.of(
-        object.recipes().getFirst().preparation().stream()
-            .flatMap(step -> HistoryInputs.of(step, test.inputs()).stream())
+    return object.recipes().getFirst().preparation().stream()
+            .flatMap(step -> HistoryInputs.of(step, inputs).stream())
             .flatMap(history -> history.made().reversed().stream())
             .findFirst()
-            .map(made -> "after " + made.call().callee())
-            .orElse("on a new object"));
+            .map(made -> made.call().callee());
   }
 }
