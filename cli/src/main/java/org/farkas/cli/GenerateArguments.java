@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
+import org.farkas.app.committed.CommittedFolder;
 import org.farkas.cli.options.CriterionArgument;
 import org.farkas.cli.strategy.StrategyArguments;
 import org.farkas.criteria.Criterion;
@@ -20,6 +21,7 @@ import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.job.options.AcceptedAssumptions;
+import org.farkas.job.options.Checks;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Samples;
@@ -67,7 +69,7 @@ final class GenerateArguments {
             samples(settings),
             CallArguments.variadic(settings),
             AcceptedAssumptions.of(settings)),
-        RunOptions.assertsAllCalls(settings));
+        Checks.of(settings, new CommittedFolder(settings.get(Options.OUT)).hasStrictChecks()));
   }
 
   /** The postcondition of the only function that is chosen. */

@@ -345,7 +345,8 @@ public final class Ledger {
   public synchronized void creditAgain(Map<Integer, Trace> traces) {
     for (int test : traces.keySet()) {
       tests.remove(test).rows().forEach(row -> rows.get(row).delete(test));
-      positionsByTest.remove(test).stream().forEach(at -> covering.get(targets.get(at)).delete(test));
+      positionsByTest.remove(test).stream()
+          .forEach(at -> covering.get(targets.get(at)).delete(test));
     }
     traces.forEach(this::credit);
     if (Stream.concat(rows.values().stream(), covering.values().stream()).anyMatch(Set::isEmpty)) {

@@ -1,8 +1,8 @@
 package org.farkas.trace;
 
 import java.util.HashSet;
-import java.util.Set;
 import java.util.SequencedSet;
+import java.util.Set;
 
 /**
  * What a trace shows, each thing once, in the order of its first appearance.

@@ -11,9 +11,11 @@ import org.farkas.ir.Module;
 import org.farkas.job.JobOptions;
 import org.farkas.job.Work;
 import org.farkas.job.options.AcceptedAssumptions;
+import org.farkas.job.options.Checks;
 import org.farkas.job.options.Samples;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.Language;
 import org.farkas.strategy.allpaths.AllPathsOptions;
 import org.farkas.testcase.ShapeOptions;
 
@@ -29,7 +31,6 @@ import org.farkas.testcase.ShapeOptions;
  * @param paths which paths are wanted, if the criterion is about paths
  * @param format of the suites; none for plain programs
  * @param contract what the user says of the inputs beside their shapes
- * @param assertsAllCalls whether tests also count the stub calls of queries and of their set-up
  */
 public record GenerateOptions(
     SourceRequest source,
@@ -46,7 +47,7 @@ public record GenerateOptions(
     Optional<AllPathsOptions> paths,
     Optional<SuiteFormat> format,
     Contract contract,
-    boolean assertsAllCalls)
+    Checks checks)
     implements JobOptions {
   public GenerateOptions {
     functions = List.copyOf(functions);
@@ -54,7 +55,11 @@ public record GenerateOptions(
 
   /** The stubs of a program whose calls the tests count. */
   public AssertedCalls assertedCalls(Module module, SourceModel model) {
-    return assertsAllCalls ? AssertedCalls.ALL : AssertedCalls.commandsOf(module, model);
+    return checks.allCalls()
+        ? AssertedCalls.ALL
+        : AssertedCalls.commandsOf(module, model)
+            .withStrict(
+                checks.strictCalls() && !model.language().has(Language.Trait.GENERATED_ENTRIES));
   }
 
   /**
@@ -118,7 +123,7 @@ public record GenerateOptions(
         paths,
         format,
         contract,
-        assertsAllCalls);
+        checks);
   }
 
   /** The same with another search. */
@@ -156,7 +161,7 @@ public record GenerateOptions(
         paths,
         otherFormat,
         contract,
-        assertsAllCalls);
+        checks);
   }
 
   /** The function that says which inputs are meant, if there is one. */

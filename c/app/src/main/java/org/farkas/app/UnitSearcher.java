@@ -1,6 +1,5 @@
 package org.farkas.app;
 
-import org.farkas.exec.stubs.StubFailures;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,6 +7,7 @@ import java.util.function.Supplier;
 import org.farkas.base.Budget;
 import org.farkas.cfg.CallGraph;
 import org.farkas.exec.machine.Machine;
+import org.farkas.exec.stubs.StubFailures;
 import org.farkas.search.StrategyResult;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.NativeRunner;

@@ -2,13 +2,11 @@ package org.farkas.app;
 
 import static org.farkas.trace.TraceSketch.trace;
 
-import java.util.LinkedHashMap;
-import org.farkas.ir.Module;
-import org.farkas.exec.stubs.StubFailures;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +21,8 @@ import org.farkas.certificate.Certificate;
 import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Target;
 import org.farkas.exec.machine.Machine;
+import org.farkas.exec.stubs.StubFailures;
+import org.farkas.ir.Module;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.RunEnd;
@@ -170,7 +170,8 @@ public final class ScriptedEngine implements UnitEngine {
 
   @Override
   public StubFailures stubFailures() {
-    return new StubFailures(new Module(new LinkedHashMap<>(), new LinkedHashMap<>(), 8, true), source);
+    return new StubFailures(
+        new Module(new LinkedHashMap<>(), new LinkedHashMap<>(), 8, true), source);
   }
 
   @Override

@@ -27,6 +27,7 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.criteria.catalog.Criteria;
 import org.farkas.job.Work;
+import org.farkas.job.options.Checks;
 import org.farkas.model.Assumption;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
@@ -240,7 +241,7 @@ final class ExhaustionOracle {
                   Optional.empty(),
                   Optional.empty(),
                   GenerateOptions.Contract.NONE,
-                  false),
+                  Checks.BASIC),
               CountedWork.budget(budgetMillis),
               (_, _, _, _) -> {});
       StrategyResult result = engine.search(task).result();

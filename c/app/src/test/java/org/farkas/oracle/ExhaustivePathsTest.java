@@ -20,6 +20,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.catalog.Criteria;
 import org.farkas.job.Work;
+import org.farkas.job.options.Checks;
 import org.farkas.oracle.ExhaustionProgramGenerator.GeneratedUnit;
 import org.farkas.strategy.allpaths.Aliases;
 import org.farkas.strategy.allpaths.AllPathsOptions;
@@ -108,7 +109,7 @@ class ExhaustivePathsTest {
                       false)),
               Optional.empty(),
               GenerateOptions.Contract.NONE,
-              false);
+              Checks.BASIC);
       return engine
           .search(
               new UnitEngine.Task(

@@ -19,8 +19,6 @@ import org.farkas.criteria.MissingRowExplanation;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.catalog.Criteria;
-import org.farkas.criteria.names.TestNames;
-import org.farkas.criteria.names.TestedCall;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.model.PreconditionKind;
@@ -158,7 +156,10 @@ public final class ReportSketch {
         interrupted,
         ledger,
         SearchResults.of(result),
-        TestNames.described(plan, ledger, _ -> new TestedCall("f", "f", "", List.of())),
+        plan.withTests(
+            plan.tests().stream()
+                .map(it -> it.described(it.name(), "f", Optional.empty()))
+                .toList()),
         remarks,
         ReportBuilder.decisionsIn(source.decisions(), Set.of("f")),
         MissingRowExplanation.NOT_REQUIRED,

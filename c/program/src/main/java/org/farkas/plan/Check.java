@@ -1,6 +1,8 @@
 package org.farkas.plan;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.farkas.exec.observe.Accesses;
 import org.farkas.model.RunEnd;
@@ -100,6 +102,27 @@ public sealed interface Check {
       return run.callCounts().getOrDefault(stub, 0) != count
           || IntStream.range(0, Math.min(first.size(), made.size()))
               .anyMatch(i -> argumentsDiffer(first.get(i), made.get(i)));
+    }
+  }
+
+  /**
+   * The first calls of some commands are made in this order.
+   *
+   * @param first the stub of each call
+   */
+  record Order(Set<String> commands, List<String> first) implements Check {
+    /** Also in expect_order.c. */
+    static final int MAX_CALLS = 16;
+
+    static Optional<Order> of(Set<String> commands, Outcome run) {
+      return run.callOrder()
+          .map(all -> all.stream().filter(commands::contains).limit(MAX_CALLS).toList())
+          .map(first -> new Order(commands, first));
+    }
+
+    @Override
+    public boolean failsIn(Outcome run) {
+      return of(commands, run).filter(other -> !other.first.equals(first)).isPresent();
     }
   }
 

@@ -35,6 +35,9 @@ public interface Outcome {
   /** By stub, the number of its calls that a test can count. */
   Map<String, Integer> callCounts();
 
+  /** The stubs of the calls, in their order; empty if that is not known. */
+  Optional<List<String>> callOrder();
+
   /** The first of those calls, as far as they are known. */
   List<ObservedCall> callsOf(String stub);
 }

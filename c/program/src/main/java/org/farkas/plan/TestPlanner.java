@@ -20,6 +20,7 @@ import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.language.Language;
+import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -169,16 +170,59 @@ public final class TestPlanner {
 
   private void addCalls(InputVector inputs, Outcome run, List<Check> checks) {
     int most = AssertedCalls.checkedCalls(source.language());
+    Set<String> ordered = new HashSet<>();
     run.callCounts()
         .forEach(
             (stub, count) -> {
-              List<ObservedCall> first = run.callsOf(stub).stream().limit(most).toList();
+              StubSummary summary = inputs.layout().stubs().of(stub);
+              List<ObservedCall> first =
+                  withoutAccidents(run.callsOf(stub).stream().limit(most).toList(), summary);
               switch (roleOf(stub, inputs)) {
-                case COMMAND -> checks.add(new Check.Command(stub, count, first));
+                case COMMAND -> {
+                  checks.add(new Check.Command(stub, count, first));
+                  if (hasOrder(stub, summary)) {
+                    ordered.add(stub);
+                  }
+                }
                 case QUERY -> checks.add(new Check.Query(stub, first));
                 case UNCHECKED -> {}
               }
             });
+    Check.Order.of(ordered, run)
+        .filter(it -> asserted.strict() && it.first().stream().distinct().count() > 1)
+        .ifPresent(checks::add);
+  }
+
+  /** Whether a command has a place in the {@linkplain Check.Order order}. */
+  public boolean hasOrder(String stub, StubSummary summary) {
+    return !summary.acts() && !Played.isWeak(stub, source);
+  }
+
+  /**
+   * The calls without the sizes of allocations, and without what earlier calls have left in a
+   * buffer that the first call got uninitialised.
+   */
+  private static List<ObservedCall> withoutAccidents(
+      List<ObservedCall> calls, StubSummary summary) {
+    List<ObservedCall> plain = new ArrayList<>();
+    for (ObservedCall call : calls) {
+      Map<Integer, ObservedCall.Contents> values = new HashMap<>(call.values());
+      summary
+          .all(StubSummary.Allocates.class)
+          .forEach(it -> values.keySet().removeAll(List.of(it.size(), it.count())));
+      Map<Integer, ObservedCall.Contents> pointees = new HashMap<>(call.pointees());
+      calls
+          .getFirst()
+          .pointees()
+          .forEach(
+              (parameter, contents) -> {
+                if (contents.unknown().cardinality() == contents.value().sizeBytes()) {
+                  pointees.remove(parameter);
+                }
+              });
+      plain.add(new ObservedCall(call.function(), values, pointees, call.setUp()));
+    }
+    return plain;
   }
 
   StubRole roleOf(String name, InputVector inputs) {

@@ -71,6 +71,11 @@ class TestPlannerTest {
     }
 
     @Override
+    public Optional<List<String>> callOrder() {
+      return Optional.of(calls.stream().map(ObservedCall::function).toList());
+    }
+
+    @Override
     public List<ObservedCall> callsOf(String stub) {
       return calls.stream().filter(each -> each.function().equals(stub)).toList();
     }

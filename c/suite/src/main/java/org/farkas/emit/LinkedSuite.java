@@ -14,6 +14,7 @@ import org.farkas.base.Shell;
 import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.OtherFile;
+import org.farkas.emit.request.PinnedValues;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.emit.request.Workarounds;
@@ -132,7 +133,8 @@ public record LinkedSuite(
         SourceWords.NONE,
         QuietWarnings.NONE,
         Workarounds.NONE,
-        AssertedCalls.ALL);
+        AssertedCalls.ALL,
+        PinnedValues.NONE);
   }
 
   /** The texts by their names; that with the tests comes first. */

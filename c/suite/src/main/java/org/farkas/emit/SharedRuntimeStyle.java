@@ -33,6 +33,7 @@ public final class SharedRuntimeStyle extends PlainStyle {
                               Helper.PLAN,
                               Helper.SKIP_ROWS,
                               Helper.NEAR,
+                              Helper.SHOWN,
                               Helper.OUTPUT,
                               Helper.FROM_BITS)
                           .contains(each))

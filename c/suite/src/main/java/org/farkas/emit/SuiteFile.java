@@ -11,6 +11,7 @@ import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.board.DeviceMemory;
+import org.farkas.emit.body.Pins;
 import org.farkas.emit.body.SharedSetUp;
 import org.farkas.emit.body.SourceInclude;
 import org.farkas.emit.body.TestBody;
@@ -47,6 +48,7 @@ public final class SuiteFile {
   private final Stubs stubs;
   private final Watches watches;
   private final SharedSetUp shared;
+  private final Pins pins;
   private final List<EmittedFile.LeftOut> leftOut = new ArrayList<>();
   private final Map<String, String> parts = new HashMap<>();
 
@@ -59,6 +61,7 @@ public final class SuiteFile {
     this.stubs = Stubs.of(request, names);
     this.watches = new Watches(names);
     this.shared = new SharedSetUp(request, names);
+    this.pins = new Pins(request, names);
   }
 
   /** The files of tests that have expectations: the C file comes first. */
@@ -175,6 +178,7 @@ public final class SuiteFile {
       body.line("/* Padding of the watched types; see farkas_watch_padded(). */");
       body.lines(padding).blank();
     }
+    pins.define(body);
     reset(body, Helper.WATCH.usedBy(setUp + tests));
     body.blank();
     body.raw(setUp).raw(tests);
@@ -245,6 +249,7 @@ public final class SuiteFile {
     out.line("static void " + OwnNames.mark("farkas_reset(void)")).open("{");
     style.resets().forEach(each -> out.line(OwnNames.markAll(each)));
     out.lines(StubDefinitions.resets(stubs));
+    out.lines(pins.resets());
     if (stubs.stopTests()) {
       out.line(OwnNames.mark("farkas_calls_left = 0;"));
     }
@@ -296,7 +301,7 @@ public final class SuiteFile {
     comment(test, comment);
     CodeText out = new CodeText().open("{").lines(style.first(entry));
     TestBody.write(request, test, stubs, names, watches, shared, out, !findings);
-    out.lines(style.last(entry));
+    out.lines(pins.checksOf(test)).lines(style.last(entry));
     String head = comment + style.head(entry);
     String foot = style.foot(entry) + "\n";
     // Boards know the tests of a suite with registers by their text.

@@ -20,6 +20,7 @@ import org.farkas.base.Executables;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.request.PinnedValues;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.emit.request.Workarounds;
@@ -171,7 +172,8 @@ public final class EmissionTrial implements AutoCloseable {
         program.words(),
         quiet,
         Workarounds.NONE,
-        AssertedCalls.ALL);
+        AssertedCalls.ALL,
+        PinnedValues.NONE);
   }
 
   /** Tests of a function whose snapshots come from native runs. */

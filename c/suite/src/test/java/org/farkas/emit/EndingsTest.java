@@ -206,7 +206,7 @@ class EndingsTest {
             .contains(": a[0].big: expected 0x5, got 0x6")
             .contains(": a[0].f: expected 1, got 2")
             .contains(": a[0].d: expected 0, got -0")
-            .contains(": a[0].text[0]: expected character 0x61, got 0x00")
+            .contains(": a[0].text: expected \"a")
             .contains(": a[0].at: expected &count (0x")
             .contains(": a[0].table, element 3: expected 0x0, got 0x1")
             .contains(": a[0].table, element 4: expected 0x1, got 0x0")

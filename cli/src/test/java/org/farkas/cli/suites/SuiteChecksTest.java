@@ -128,7 +128,8 @@ class SuiteChecksTest extends CommandLineFixture {
     assertThat(generate(twice)).as(said()).isZero();
     assertThat(generate(once)).as(said()).isZero();
     assertThat(generate(once.replace("(7)", "(8)"))).as(said()).isOne();
-    assertThat(said()).contains("limit: expected a call with farkas_with(argument1, 7)");
+    assertThat(said())
+        .contains("limit: expected a call with farkas_with(argument1, 7), but argument1 is 8");
   }
 
   @Test

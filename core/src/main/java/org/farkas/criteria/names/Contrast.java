@@ -67,6 +67,7 @@ public final class Contrast {
                       tests::get,
                       Comparator.comparingLong(Example::failures)
                           .thenComparing(it -> !it.succeeds())
+                          .thenComparingLong(Example::absences)
                           .thenComparingLong(Example::size)))
               .orElseThrow();
       Map<String, Integer> contrasted = new HashMap<>();
@@ -107,6 +108,7 @@ public final class Contrast {
             .sorted(
                 Comparator.comparing((Circumstance it) -> changes.getOrDefault(it, Change.NONE))
                     .thenComparing(it -> !changes.containsKey(it))
+                    .thenComparing(it -> it.value().equals(Wording.VALID))
                     .thenComparing(it -> it.kind() != Circumstance.Kind.FAILURE))
             .toList();
     long decisive = changes.values().stream().filter(Change.EFFECT_AND_PATH::equals).count();
@@ -124,6 +126,12 @@ public final class Contrast {
                     .thenComparingInt(it -> -contrasted.getOrDefault(it.key(), 0))
                     .thenComparing(it -> it.kind() != Circumstance.Kind.ARGUMENT))
             .toList();
-    return new Explanation(sorted, Math.min(1, sorted.size()));
+    long causes =
+        sorted.stream()
+            .limit(1)
+            .filter(it -> it.kind() != Circumstance.Kind.STATE || contrasted.containsKey(it.key()))
+            .filter(it -> !it.value().equals(Wording.VALID))
+            .count();
+    return new Explanation(sorted, (int) causes);
   }
 }

@@ -24,6 +24,11 @@ public record Example(
     return effects.isEmpty() ? "" : effects.getFirst();
   }
 
+  /** The number of inputs that are null or empty. */
+  long absences() {
+    return circumstances.stream().filter(it -> it.value().matches("(?i)null|empty")).count();
+  }
+
   long failures() {
     return circumstances.stream().filter(it -> it.kind() == Circumstance.Kind.FAILURE).count();
   }

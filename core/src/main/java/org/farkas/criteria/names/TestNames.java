@@ -96,11 +96,7 @@ public final class TestNames {
       this.effect = test.effect();
       this.unused = new ArrayList<>(explanation.circumstances());
       List<Circumstance> wanted = List.copyOf(unused.subList(0, explanation.causes()));
-      unused.removeAll(wanted);
-      wanted.forEach(this::add);
-      if (causes.isEmpty() && !wanted.isEmpty()) {
-        causes.add(shortest(wanted.getFirst()));
-      }
+      wanted.stream().filter(this::add).forEachOrdered(unused::remove);
     }
 
     /** Adds the best circumstance that some rival lacks, or else another effect. */

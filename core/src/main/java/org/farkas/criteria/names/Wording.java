@@ -33,7 +33,7 @@ public final class Wording {
   private static final Set<String> QUALITIES =
       Set.of(Circumstance.NULL, Circumstance.EMPTY, VALID, "null", "large", "negative", "blank");
 
-  private static final Pattern PIECE = Pattern.compile("(?s)[A-Za-z0-9]+|.");
+  private static final Pattern PIECE = Pattern.compile("(?s)[A-Za-z0-9]+(?: [A-Za-z0-9]+)*|.");
   private static final Pattern SHORT_NUMBER = Pattern.compile("-?\\d{1,7}(\\.\\d{1,3})?");
   private static final Pattern CONSTANT = Pattern.compile("-?[A-Z][A-Z\\d]*_[A-Z\\d_]+");
   private static final Pattern FIRST_WORD =
@@ -53,7 +53,9 @@ public final class Wording {
                     ? literal.matches("(?i).*nan.*") ? "NaN" : "infinite"
                     : literal.startsWith("-")
                         ? "negative"
-                        : literal.matches("(?i)\\d{1,4}\\.\\d+f?|.*e-\\d+f?") ? "fraction" : "large");
+                        : literal.matches("(?i)\\d{1,4}\\.\\d+f?|.*e-\\d+f?")
+                            ? "fraction"
+                            : "large");
   }
 
   /** A number without its suffix, unless it is too long for a name. */

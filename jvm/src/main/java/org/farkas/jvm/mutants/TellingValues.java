@@ -1,7 +1,5 @@
 package org.farkas.jvm.mutants;
 
-import java.util.stream.Stream;
-import java.util.stream.DoubleStream;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.Choices;
 import org.farkas.jvm.generate.Numbers;

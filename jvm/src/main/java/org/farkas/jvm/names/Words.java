@@ -1,11 +1,11 @@
 package org.farkas.jvm.names;
 
-import org.farkas.criteria.names.Wording;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.criteria.names.Wording;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

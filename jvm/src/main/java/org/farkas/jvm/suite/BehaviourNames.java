@@ -1,13 +1,13 @@
 package org.farkas.jvm.suite;
 
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots;
 import org.farkas.jvm.names.NamedConstants;
@@ -20,7 +20,6 @@ import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Says what the last call of a test does, such as {@code ReturnsEmptyList} or {@code SetsName}. */
 @NullMarked
@@ -44,7 +43,11 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
             .flatMap(
                 it ->
                     literal(it)
-                        .map(("Gives " + property(test, test.sequence().steps().get(it.step())) + " ")::concat)
+                        .map(
+                            ("Gives "
+                                    + property(test, test.sequence().steps().get(it.step()))
+                                    + " ")
+                                ::concat)
                         .stream());
     return Stream.of(Stream.of(of(test)), complaint, values).flatMap(it -> it).toList();
   }
@@ -57,7 +60,7 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
 
   /** The text of a result that has no other check. */
   private static Optional<String> asText(TestCase test) {
-    return Optional.of(test.checks())
+    return Optional.of(test.checks().stream().filter(it -> it.step() >= test.regular()).toList())
         .filter(it -> it.size() == 1)
         .map(List::getFirst)
         .filter(it -> test.sequence().steps().get(it.step()).operation().name().equals("toString"))

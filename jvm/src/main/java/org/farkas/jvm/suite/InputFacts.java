@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.criteria.names.Circumstance;
 import org.farkas.criteria.names.Circumstance.Kind;
-import org.farkas.criteria.names.Wording;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.names.NamedConstants;
@@ -45,9 +44,13 @@ record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants con
             places(test, end)
                 .map(it -> argument(test, it))
                 .sorted(Comparator.comparing(it -> !it.words.value().matches("null|empty|blank"))),
-            earlier.stream().flatMap(it -> places(test, it)).flatMap(it -> answer(test, it).stream()),
+            earlier.stream()
+                .flatMap(it -> places(test, it))
+                .flatMap(it -> answer(test, it).stream()),
             earlier.stream().flatMap(it -> earlierCall(test, it).stream()),
-            earlier.stream().flatMap(it -> places(test, it)).flatMap(it -> state(test, it).stream()),
+            earlier.stream()
+                .flatMap(it -> places(test, it))
+                .flatMap(it -> state(test, it).stream()),
             places(test, end)
                 .map(
                     it ->

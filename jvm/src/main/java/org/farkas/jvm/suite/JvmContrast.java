@@ -39,7 +39,11 @@ final class JvmContrast implements Contrast.Runs {
   private record Seen(Object effect, List<Goal> path) {}
 
   private JvmContrast(
-      Catalog catalog, InputFacts facts, List<TestCase> tests, Observation.Runs runs, Budget budget) {
+      Catalog catalog,
+      InputFacts facts,
+      List<TestCase> tests,
+      Observation.Runs runs,
+      Budget budget) {
     this.catalog = catalog;
     this.facts = facts;
     this.tests = tests;
@@ -49,7 +53,11 @@ final class JvmContrast implements Contrast.Runs {
 
   /** The tests with what their inputs change, as far as the budget allows. */
   static List<TestCase> explained(
-      Catalog catalog, MethodNames names, List<TestCase> tests, Observation.Runs runs, Budget budget) {
+      Catalog catalog,
+      MethodNames names,
+      List<TestCase> tests,
+      Observation.Runs runs,
+      Budget budget) {
     JvmContrast contrast = new JvmContrast(catalog, names.facts(), tests, runs, budget);
     Contrast.of(names.examples(tests), contrast);
     return IntStream.range(0, tests.size())
@@ -60,7 +68,9 @@ final class JvmContrast implements Contrast.Runs {
   @Override
   public Change moved(int test, Circumstance input, int plainest) {
     Map<String, Change> known = changes.computeIfAbsent(test, _ -> new HashMap<>());
-    if (known.size() >= MAX_RUNS_PER_TEST || budget.exhausted() || tests.get(test).run().crashes()) {
+    if (known.size() >= MAX_RUNS_PER_TEST
+        || budget.exhausted()
+        || tests.get(test).run().crashes()) {
       return Change.UNKNOWN;
     }
     Sequence own = tests.get(test).run().sequence();
@@ -97,7 +107,8 @@ final class JvmContrast implements Contrast.Runs {
       Step other = plainest.steps().get(theirs.place().step());
       int position = theirs.place().position();
       return Optional.of(other.arguments().get(position))
-          .filter(_ -> other.parameters().get(position).equals(step.parameters().get(place.position())))
+          .filter(
+              _ -> other.parameters().get(position).equals(step.parameters().get(place.position())))
           .map(it -> withValue(test, place, it, plainest));
     }
     return step.partAt(place.position())
@@ -105,7 +116,8 @@ final class JvmContrast implements Contrast.Runs {
   }
 
   /** The test with a value of another one, and with the steps that make it. */
-  private static Sequence withValue(Sequence test, ArgumentPlace place, Value value, Sequence from) {
+  private static Sequence withValue(
+      Sequence test, ArgumentPlace place, Value value, Sequence from) {
     int offset = test.steps().stream().mapToInt(Step::id).max().orElse(0) + 1;
     List<Step> steps = new ArrayList<>();
     if (value instanceof Value.Reference used) {

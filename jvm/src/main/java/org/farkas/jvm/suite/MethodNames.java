@@ -41,7 +41,8 @@ final class MethodNames {
     return TestNames.of(
             examples,
             Contrast.of(examples, known),
-            (test, words) -> subject(tests.get(test).last().operation()) + Wording.capitalised(words),
+            (test, words) ->
+                subject(tests.get(test).last().operation()) + Wording.capitalised(words),
             _ -> false)
         .stream()
         .map(TestNames.Name::identifier)
@@ -72,7 +73,7 @@ final class MethodNames {
                                 !it.key().startsWith("type ")
                                     || overloaded.contains(subject(test.last().operation())))
                         .toList(),
-                    test.run().thrown().isEmpty() && !test.run().sequence().passesNull(),
+                    test.run().thrown().isEmpty(),
                     test.run().sequence().weight()))
         .toList();
   }

@@ -1,8 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.oracle.Expected;
-import org.farkas.jvm.oracle.Check;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +14,8 @@ import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.mutants.MutantRunner;
 import org.farkas.jvm.mutants.MutantSearch;
 import org.farkas.jvm.mutants.TellingValues;
+import org.farkas.jvm.oracle.Check;
+import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
@@ -24,6 +23,7 @@ import org.farkas.jvm.search.ClassSearch;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,8 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.oracle.Observation;
-import org.farkas.jvm.names.NamedConstants;
-import org.farkas.jvm.agent.Messages;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -17,11 +14,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
+import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.mutants.MutantRunner;
 import org.farkas.jvm.mutants.Strengthening;
+import org.farkas.jvm.names.NamedConstants;
 import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.names.SuitableStrings;
+import org.farkas.jvm.oracle.Observation;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.Launcher;

@@ -1,13 +1,13 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.criteria.names.Contrast;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.criteria.names.Contrast;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Observation;

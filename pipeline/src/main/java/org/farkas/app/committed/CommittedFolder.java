@@ -188,6 +188,11 @@ public record CommittedFolder(Path out) {
     return stored.get().missingIn(now.withChecksOf(stored.get()), out);
   }
 
+  /** Whether its tests get strict checks unless the user says otherwise. */
+  public boolean hasStrictChecks() {
+    return stored().map(RunRecord::strictChecks).orElse(true);
+  }
+
   private Optional<RunRecord> stored() {
     return RecordJson.read(out.resolve(Manifest.OPTIONS_FILE), RunRecord.class);
   }
@@ -227,7 +232,8 @@ public record CommittedFolder(Path out) {
     if (generates(all)) {
       RunRecord now =
           RunRecord.of(out, path, configuration.given().filter(RunRecord::isCommitted), flags);
-      RunRecord whole = stored().map(it -> replacing(it, now, outcome)).orElse(now);
+      RunRecord whole =
+          stored().map(it -> replacing(it, now.withDefaultsOf(it), outcome)).orElse(now);
       folder.store(OutputFile.text(Manifest.OPTIONS_FILE, RecordJson.write(whole), false));
       append(ATTRIBUTES.path(), new String(ATTRIBUTES.content(), StandardCharsets.UTF_8));
       append(ATTRIBUTES.path(), MERGE_DRIVER);

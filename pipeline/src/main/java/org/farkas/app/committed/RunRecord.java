@@ -24,10 +24,15 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param options by their names
  * @param flags those after {@code --}
+ * @param strictChecks the default of {@code --strict-checks}; earlier releases do not write it
  */
 @NullMarked
 public record RunRecord(
-    int format, String path, Map<String, List<String>> options, List<String> flags) {
+    int format,
+    String path,
+    Map<String, List<String>> options,
+    List<String> flags,
+    boolean strictChecks) {
   private static final int FORMAT = 1;
 
   /** Options that say what is tested and how it is built, besides all those about inputs. */
@@ -48,7 +53,8 @@ public record RunRecord(
           Options.REQUIRE,
           Options.REQUIRE_EXISTING,
           Options.INSTALL,
-          Options.ASSERT_CALLS);
+          Options.ASSERT_CALLS,
+          Options.STRICT_CHECKS);
 
   /** These judge or place the suites, and change none. */
   private static final Set<String> OF_CHECKS =
@@ -92,7 +98,11 @@ public record RunRecord(
                                             .startsWith(ProjectFiles.real(out).resolveSibling(""))
                                     ? each
                                     : relative.apply(each))));
-    return new RunRecord(FORMAT, relative.apply(path.toString()), options, flags);
+    return new RunRecord(FORMAT, relative.apply(path.toString()), options, flags, true);
+  }
+
+  RunRecord withDefaultsOf(RunRecord earlier) {
+    return new RunRecord(format, path, options, flags, earlier.strictChecks);
   }
 
   /** The arguments that another record lacks, as the user would type them. */
@@ -121,7 +131,7 @@ public record RunRecord(
                     .map(
                         it -> it.matches("-I[^/].*") ? "-I" + resolved(out, it.substring(2)) : it));
     return Stream.concat(
-            new RunRecord(format, path, missing, flags)
+            new RunRecord(format, path, missing, flags, strictChecks)
                 .settings(out, _ -> true).entries().stream().map(RunRecord::argument),
             ofClang.map(Shell::word))
         .toList();
@@ -137,7 +147,7 @@ public record RunRecord(
     Map<String, List<String>> all = new TreeMap<>(other.options);
     all.keySet().retainAll(OF_CHECKS);
     all.putAll(options);
-    return new RunRecord(format, path, all, flags);
+    return new RunRecord(format, path, all, flags, strictChecks);
   }
 
   /** A run of some files must not make later checks skip the others. */
@@ -156,7 +166,7 @@ public record RunRecord(
             Optional.ofNullable(before.options.get(name))
                 .map(old -> Stream.concat(old.stream(), now.stream()).distinct().toList())
                 .orElse(null));
-    return new RunRecord(format, path, all, flags);
+    return new RunRecord(format, path, all, flags, strictChecks);
   }
 
   private static String withPaths(Option<?> option, String text, UnaryOperator<String> path) {

@@ -324,6 +324,12 @@ public final class Options {
           .help(
               "Which stub calls the tests count: commands (default) or all.",
               "'commands' omits stubs that only return a value, and calls during set-up.");
+  public static final Option<String> STRICT_CHECKS =
+      text("strict-checks", "on|off", SEARCH, C)
+          .help(
+              "Also check callbacks, the order of commands, and constants (C only).",
+              "On by default, except in an output folder of an earlier release. An explicit"
+                  + " --assert-calls decides about calls.");
   public static final Option<String> SEEDS =
       text("seeds", "FOLDER", SEARCH, PATH, C)
           .help(

@@ -1,6 +1,5 @@
 package org.farkas.app.c;
 
-import org.farkas.exec.stubs.StubFailures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,6 +48,7 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.StaticImage;
 import org.farkas.exec.observe.Observation;
+import org.farkas.exec.stubs.StubFailures;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;

@@ -68,7 +68,7 @@ final class CppSuiteWriter implements SuiteWriter {
                 each -> !NEVER_WRITTEN.containsAll(engine.unit(each, options.shapes()).variables()))
             .collect(Collectors.toSet());
     Optional<SuiteFormat> format = options.format().filter(CppSuiteWriter::supports);
-    CppDelivery.Form form = new CppDelivery.Form(format, stateful, options.assertsAllCalls());
+    CppDelivery.Form form = new CppDelivery.Form(format, stateful, options.checks().allCalls());
     return new CppDelivery(
         engine.program(),
         order,

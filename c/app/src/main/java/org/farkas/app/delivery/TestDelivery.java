@@ -20,6 +20,7 @@ import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.OtherFile;
+import org.farkas.emit.request.PinnedValues;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.emit.request.SuiteParts;
@@ -70,7 +71,8 @@ public record TestDelivery(
       Set<String> stubs,
       boolean releasesMemory,
       boolean seesAddresses,
-      AssertedCalls assertedCalls) {
+      AssertedCalls assertedCalls,
+      PinnedValues pinned) {
     Path folder = order.folder();
     Path source = program.originalFile().toAbsolutePath().normalize();
     List<EmissionTest> suite =
@@ -132,7 +134,8 @@ public record TestDelivery(
             program.words(),
             warnings.get(),
             Workarounds.NONE,
-            assertedCalls);
+            assertedCalls,
+            pinned);
     TestStates tests = new TestStates(suite);
     CSuiteTrials trials = new CSuiteTrials(whole, tests, tried, output, order.repairs());
     SuiteReduction.Result regular = trials.ofTests();

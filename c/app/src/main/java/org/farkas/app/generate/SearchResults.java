@@ -1,6 +1,5 @@
 package org.farkas.app.generate;
 
-import org.farkas.exec.stubs.StubFailures;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.request.AccessHooks;
+import org.farkas.exec.stubs.StubFailures;
 import org.farkas.job.Work;
 import org.farkas.model.Decision;
 import org.farkas.model.RunEnd;
@@ -122,7 +122,8 @@ public final class SearchResults {
     boolean built =
         test.inputs().kind().prepared().filter(each -> !each.constructors().isEmpty()).isPresent();
     return (test.faithful() ? 0 : UNFAITHFUL_STUB)
-        + FAILURE * Math.min(COUNTED_FAILURES, failures.count(test.inputs(), test.run().stubCalls()))
+        + FAILURE
+            * Math.min(COUNTED_FAILURES, failures.count(test.inputs(), test.run().stubCalls()))
         + (isSilent(test.inputs(), test.run()) ? SILENT : 0)
         + (built ? 0 : ASSIGNED_STATE)
         + (test.inputs().stop().none() ? 0 : SILENT);

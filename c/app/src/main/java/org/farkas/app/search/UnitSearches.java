@@ -1,13 +1,11 @@
 package org.farkas.app.search;
 
-import org.farkas.strategy.simplify.SucceedingStubs;
-import org.farkas.trace.Trace;
-import java.util.TreeMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
@@ -34,12 +32,14 @@ import org.farkas.strategy.allpaths.AllPathsSearch;
 import org.farkas.strategy.calls.FaultProbes;
 import org.farkas.strategy.compaction.SuiteCompaction;
 import org.farkas.strategy.rows.CouplingAnalysis;
+import org.farkas.strategy.simplify.SucceedingStubs;
 import org.farkas.strategy.simplify.SuiteSimplifier;
 import org.farkas.strategy.strengthen.ObservableBoundaries;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.systems.LateAliasesSystem;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.Played;
+import org.farkas.trace.Trace;
 
 /** Searches one unit: it enumerates its paths, or decides its targets through its routes. */
 public final class UnitSearches {

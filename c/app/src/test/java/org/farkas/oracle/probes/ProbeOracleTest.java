@@ -27,6 +27,7 @@ import org.farkas.criteria.Verdict;
 import org.farkas.criteria.catalog.Criteria;
 import org.farkas.criteria.catalog.ProbeCriterion;
 import org.farkas.job.Work;
+import org.farkas.job.options.Checks;
 import org.farkas.oracle.UnitText;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.portfolio.Strategy;
@@ -114,7 +115,7 @@ class ProbeOracleTest {
                     Optional.empty(),
                     Optional.empty(),
                     GenerateOptions.Contract.NONE,
-                    false);
+                    Checks.BASIC);
             StrategyResult result =
                 engine
                     .search(

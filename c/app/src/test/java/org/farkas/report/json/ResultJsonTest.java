@@ -74,10 +74,7 @@ class ResultJsonTest {
   void itemsCarryVerdictsTestsCertificatesAndReasons() throws IOException {
     JsonNode items = json(sketch().build()).get("items");
     assertThat(items.get(0).toString())
-        .contains(
-            "\"id\":\"c0.true\"",
-            "\"verdict\":\"covered\"",
-            "\"tests\":[\"test_01_when_a_and_b\"]");
+        .contains("\"id\":\"c0.true\"", "\"verdict\":\"covered\"", "\"tests\":[\"test_01\"]");
     assertThat(items.get(1).get("reason").textValue())
         .isEqualTo("bound: p points to at most 8 elements (sketch.c:9:4)");
     assertThat(items.get(4).toString())
@@ -99,8 +96,8 @@ class ResultJsonTest {
     assertThat(result.get("conditions").get(0).get("uniqueCause").isNull()).isTrue();
     assertThat(result.get("conditions").get(1).get("uniqueCause").toString())
         .isEqualTo(
-            "{\"true\":{\"test\":\"test_01_when_a_and_b\",\"row\":\"TT\"},"
-                + "\"false\":{\"test\":\"test_02_when_not_b\",\"row\":\"TF\"}}");
+            "{\"true\":{\"test\":\"test_01\",\"row\":\"TT\"},"
+                + "\"false\":{\"test\":\"test_02\",\"row\":\"TF\"}}");
     JsonNode decision = result.get("decisions").get(0);
     assertThat(decision.get("rows").findValuesAsText("values")).containsExactly("TT", "TF");
     assertThat(decision.get("missing").findValuesAsText("values")).containsExactly("F-");
@@ -112,7 +109,7 @@ class ResultJsonTest {
     JsonNode result = json(sketch().build());
     assertThat(result.get("tests").get(0).toString())
         .isEqualTo(
-            "{\"id\":\"test_01_when_a_and_b\",\"inputs\":{\"x\":5},\"outcome\":\"returned\","
+            "{\"id\":\"test_01\",\"inputs\":{\"x\":5},\"outcome\":\"returned\","
                 + "\"covers\":[\"c0.true\",\"c1.true\"],"
                 + "\"program\":\"compared\",\"reason\":null}");
     String shown = result.get("findings").get(0).get("test").textValue();

@@ -50,7 +50,7 @@ class ResultReaderTest {
     assertThat(result.language()).isEqualTo("c");
     assertThat(result.sourceHash()).contains("0".repeat(64));
     assertThat(result.function()).contains("f");
-    assertThat(result.items().get(0).tests()).containsExactly("test_01_when_a_and_b");
+    assertThat(result.items().get(0).tests()).containsExactly("test_01");
     assertThat(result.items().get(1).key().orElseThrow()).endsWith("sketch.c:f:d0.c0.false");
     assertThat(result.items().get(1).function()).contains("f");
     assertThat(result.items().get(3).infeasible()).isTrue();

@@ -1,12 +1,12 @@
 package org.farkas.library.api;
 
-import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.exec.library.LengthNames;
 import org.farkas.frontend.clang.api.CppInterface;
@@ -180,7 +180,8 @@ final class PoolTypes {
                         it ->
                             it instanceof CType.Pointer each
                                 && key(each.pointee()).equals(key(type))
-                                && (each.pointeeConst() || GETTER.matcher(function.name()).find())));
+                                && (each.pointeeConst()
+                                    || GETTER.matcher(function.name()).find())));
   }
 
   /** Whether a member points to bytes or integers, and the next one holds their number. */

@@ -78,7 +78,8 @@ record LibraryInputs(LibraryTest test) {
         .forEach(
             (name, value) ->
                 words(value)
-                    .ifPresent(it -> all.add(new Circumstance(kind, key + name, subject(name), it))));
+                    .ifPresent(
+                        it -> all.add(new Circumstance(kind, key + name, subject(name), it))));
     return all.stream()
         .sorted(
             Comparator.comparing(
@@ -93,7 +94,9 @@ record LibraryInputs(LibraryTest test) {
 
   /** A parameter without a name is known by its position. */
   private static String subject(String parameter) {
-    return parameter.matches("\\d+") ? "argument " + parameter : parameter.replaceFirst(".*\\.", "");
+    return parameter.matches("\\d+")
+        ? "argument " + parameter
+        : parameter.replaceFirst(".*\\.", "");
   }
 
   /** The name of a function without the class or the prefix of the tested one. */

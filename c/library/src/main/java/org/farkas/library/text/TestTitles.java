@@ -1,20 +1,17 @@
 package org.farkas.library.text;
 
-import org.farkas.criteria.names.Wording;
-import org.farkas.criteria.names.TestNames;
-import org.farkas.criteria.names.Example;
-import org.farkas.criteria.names.Contrast;
-import org.farkas.criteria.names.Circumstance;
-import java.util.regex.Pattern;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.criteria.names.Circumstance;
+import org.farkas.criteria.names.Contrast;
+import org.farkas.criteria.names.Example;
+import org.farkas.criteria.names.TestNames;
+import org.farkas.criteria.names.Wording;
 import org.farkas.library.text.LibraryTest.Expectation;
-import org.farkas.testcase.scenario.Scenario;
-import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
 
 /** Names a library test by its function, its effect and its cause, with words from its body. */
@@ -74,7 +71,7 @@ public final class TestTitles {
         effects,
         inputs,
         effects.stream().limit(1).noneMatch(FAILURE.asMatchPredicate()),
-        test.key() + inputs.stream().filter(it -> it.value().matches("NULL|empty")).count() * 4);
+        test.key());
   }
 
   /** Of a C++ function, its class or namespace, and its name. */
@@ -155,7 +152,8 @@ public final class TestTitles {
   private static String observed(LibraryTest test, Expectation check, String value) {
     String observer = test.scenario().operations().get(check.step()).name();
     return "gives %s %s"
-        .formatted(new LibraryInputs(test).withoutOwner(observer).replaceFirst("^get_?(?=.)", ""), value);
+        .formatted(
+            new LibraryInputs(test).withoutOwner(observer).replaceFirst("^(.*_)?get_?(?=.)", ""), value);
   }
 
   /** The expected value, if it is short. */

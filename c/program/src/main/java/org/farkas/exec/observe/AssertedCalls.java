@@ -3,6 +3,8 @@ package org.farkas.exec.observe;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
@@ -14,6 +16,7 @@ import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
 import org.jspecify.annotations.NullMarked;
@@ -25,10 +28,16 @@ import org.jspecify.annotations.NullMarked;
  * @param all whether every stub counts as a command
  * @param commands functions that return nothing, or whose result some call ignores
  * @param indirectCommands whether some call through a pointer ignores its result
+ * @param strict whether callbacks are commands, and tests check the order of different commands
  */
 @NullMarked
-public record AssertedCalls(boolean all, Set<String> commands, boolean indirectCommands) {
+public record AssertedCalls(
+    boolean all, Set<String> commands, boolean indirectCommands, boolean strict) {
   public static final AssertedCalls ALL = new AssertedCalls(true, Set.of(), true);
+
+  /** The name of a pointer to a function that compares, hashes or tells the time. */
+  private static final Pattern QUERY =
+      Pattern.compile("(?i)(cmp|compar|equal|hash|less|now|clock|millis)\\w*$");
 
   private static final WeakIdentityCache<Module, AssertedCalls> IGNORED_RESULTS =
       new WeakIdentityCache<>(AssertedCalls::withIgnoredResults);
@@ -36,6 +45,14 @@ public record AssertedCalls(boolean all, Set<String> commands, boolean indirectC
   /** The slices of a module share their functions. */
   private static final WeakIdentityCache<Function, List<Value>> IGNORED_CALLEES =
       new WeakIdentityCache<>(AssertedCalls::ignoredCallees);
+
+  public AssertedCalls(boolean all, Set<String> commands, boolean indirectCommands) {
+    this(all, commands, indirectCommands, false);
+  }
+
+  public AssertedCalls withStrict(boolean is) {
+    return new AssertedCalls(all, commands, indirectCommands, is);
+  }
 
   /** The commands of a program. */
   public static AssertedCalls commandsOf(Module module, SourceModel source) {
@@ -88,13 +105,29 @@ public record AssertedCalls(boolean all, Set<String> commands, boolean indirectC
   public boolean isCommand(String stub, InputVector inputs) {
     return all
         || commands.contains(stub)
-        || (indirectCommands && StubNames.isPointerStub(stub))
+        || (StubNames.isPointerStub(stub) && (indirectCommands || (strict && mayAct(stub, inputs))))
         || inputs.stubCalls().stream()
             .filter(call -> call.function().equals(stub))
             .anyMatch(
                 call ->
                     (call.result().isEmpty() && call.outputs().isEmpty())
                         || writesOutput(call, inputs));
+  }
+
+  /** A callback that only reads what its pointers point to, as a comparison does, is a query. */
+  private static boolean mayAct(String stub, InputVector inputs) {
+    return IntStream.range(0, inputs.objectCount())
+        .mapToObj(inputs::object)
+        .flatMap(it -> it.slots().stream())
+        .filter(it -> it.choices().contains(new PointerTarget.Function(stub)))
+        .anyMatch(
+            slot ->
+                slot.type().pointee() instanceof CType.Function type
+                    && !QUERY.matcher(slot.path()).find()
+                    && (type.parameters().isEmpty()
+                        || !type.parameters().stream()
+                            .allMatch(
+                                it -> it instanceof CType.Pointer each && each.pointeeConst())));
   }
 
   /** A structure that is the first argument is taken for a handle, which getters have too. */

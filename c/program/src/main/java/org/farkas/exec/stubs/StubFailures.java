@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Function;
+import org.farkas.ir.MarkCall;
 import org.farkas.ir.Module;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
@@ -31,14 +32,7 @@ import org.jspecify.annotations.NullMarked;
 public final class StubFailures {
   /** The slices of a module share their functions. Calls through pointers have the empty name. */
   private static final WeakIdentityCache<Function, List<Map.Entry<String, Success>>> OF_CALLER =
-      new WeakIdentityCache<>(
-          function ->
-              ErrorPaths.sitesIn(function).stream()
-                  .flatMap(
-                      site ->
-                          site.convention().map(it -> Map.entry(site.call().calleeName(), it))
-                              .stream())
-                  .toList());
+      new WeakIdentityCache<>(StubFailures::conventionsIn);
 
   private static final WeakIdentityCache<Module, Map<String, Success>> OF_CALLERS =
       new WeakIdentityCache<>(StubFailures::conventions);
@@ -51,6 +45,18 @@ public final class StubFailures {
     this.source = source;
     this.applies = !source.language().has(Language.Trait.GENERATED_ENTRIES);
     this.conventions = applies ? OF_CALLERS.get(module) : Map.of();
+  }
+
+  /** The models of the C library have no marks, and say nothing about the user's stubs. */
+  private static List<Map.Entry<String, Success>> conventionsIn(Function caller) {
+    if (caller.instructions().noneMatch(it -> MarkCall.of(it).isPresent())) {
+      return List.of();
+    }
+    return ErrorPaths.sitesIn(caller).stream()
+        .filter(site -> MarkCall.of(site.call()).isEmpty())
+        .flatMap(
+            site -> site.convention().map(it -> Map.entry(site.call().calleeName(), it)).stream())
+        .toList();
   }
 
   /** Callers that disagree leave the strictest convention that they share. */
@@ -107,7 +113,11 @@ public final class StubFailures {
     Success success = conventionOf(call.function(), inputs);
     long result =
         Stream.concat(
-                inputs.layout().stubs().of(call.function()).all(StubSummary.ReturnsOneOf.class)
+                inputs
+                    .layout()
+                    .stubs()
+                    .of(call.function())
+                    .all(StubSummary.ReturnsOneOf.class)
                     .flatMap(it -> it.values().stream()),
                 Stream.of(0L, 1L))
             .filter(it -> it >= 0 && isSuccess(success, it))

@@ -29,6 +29,7 @@ import org.farkas.job.ExitStatus;
 import org.farkas.job.RecordingUser;
 import org.farkas.job.UnitRuns;
 import org.farkas.job.Work;
+import org.farkas.job.options.Checks;
 import org.farkas.model.Decision;
 import org.farkas.report.Report;
 import org.farkas.testcase.ShapeOptions;
@@ -70,7 +71,7 @@ class GenerateJobTest {
         Optional.empty(),
         Optional.empty(),
         GenerateOptions.Contract.NONE,
-        false);
+        Checks.BASIC);
   }
 
   private ExitStatus generate(String... functions) {
@@ -223,6 +224,6 @@ class GenerateJobTest {
     Path test = folder.resolve("out/f/tests/test_f.c");
     Files.writeString(test, "/* mine */\n");
     generate(options(true, 1, "f"));
-    assertThat(test).hasContent("test_01_when_a\ntest_02_when_not_a");
+    assertThat(test).hasContent("test_01_runs\ntest_02_runs");
   }
 }

@@ -80,6 +80,11 @@ public record MachineOutcome(MutantRuns.Run run) implements Outcome {
   }
 
   @Override
+  public Optional<List<String>> callOrder() {
+    return Optional.of(run.calls().stream().map(ObservedCall::function).toList());
+  }
+
+  @Override
   public List<ObservedCall> callsOf(String stub) {
     return run.calls().stream().filter(call -> call.function().equals(stub)).toList();
   }

@@ -23,6 +23,7 @@ import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.StubNames;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -105,7 +106,7 @@ final class DistinctValues {
     }
   }
 
-  /** A pointer that the function merely returns or copies points to something. */
+  /** A pointer that the function merely returns, copies or passes on points to something. */
   private void giveCopiedPointers() {
     Optional<Baseline> start = judge.baseline(best);
     List<InputPointer> pointers = start.map(used::nullPointers).orElse(List.of());
@@ -120,10 +121,18 @@ final class DistinctValues {
     }
   }
 
-  /** How many pointers are not NULL after a run. */
+  /** How many pointers are not NULL after a run, or in the calls of its callbacks. */
   private static long addresses(Baseline test) {
-    return Stream.concat(test.result().returned().stream(), test.result().after().stream())
-        .flatMap(snapshot -> snapshot.value().pointers().values().stream())
+    Stream<ObjectValue> passed =
+        test.calls().stream()
+            .filter(call -> StubNames.isPointerStub(call.function()))
+            .flatMap(call -> call.values().values().stream())
+            .map(ObservedCall.Contents::value);
+    return Stream.concat(
+            Stream.concat(test.result().returned().stream(), test.result().after().stream())
+                .map(it -> it.value()),
+            passed)
+        .flatMap(value -> value.pointers().values().stream())
         .filter(target -> !(target instanceof PointerTarget.Null))
         .count();
   }

@@ -1,12 +1,11 @@
 package org.farkas.strategy.strengthen;
 
-import org.farkas.testcase.StubCall;
-import org.farkas.exec.stubs.StubFailures;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
+import org.farkas.exec.stubs.StubFailures;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
@@ -17,6 +16,7 @@ import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.StubCall;
 import org.farkas.testcase.cpp.CppObstacles;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.Observations;

@@ -50,7 +50,8 @@ public record EmissionRequest(
     SourceWords words,
     QuietWarnings quiet,
     Workarounds workarounds,
-    AssertedCalls assertedCalls) {
+    AssertedCalls assertedCalls,
+    PinnedValues pinned) {
   public EmissionRequest {
     tests = TestList.of(tests);
     others = List.copyOf(others);
@@ -98,7 +99,8 @@ public record EmissionRequest(
         words,
         warnings,
         workarounds,
-        assertedCalls);
+        assertedCalls,
+        pinned);
   }
 
   private EmissionRequest with(
@@ -120,7 +122,8 @@ public record EmissionRequest(
         words,
         quiet,
         someWorkarounds,
-        assertedCalls);
+        assertedCalls,
+        pinned);
   }
 
   /** Whether the emitted file must replace the allocation functions. */

@@ -72,6 +72,17 @@ public record NativeOutcome(EmissionTest test, boolean withSetUp) implements Out
   }
 
   @Override
+  public Optional<List<String>> callOrder() {
+    return details()
+        .map(
+            _ ->
+                test.calls().stream()
+                    .filter(it -> withSetUp || !it.setUp())
+                    .map(ObservedCall::function)
+                    .toList());
+  }
+
+  @Override
   public List<ObservedCall> callsOf(String stub) {
     return test.callsOf(stub).stream().filter(call -> withSetUp || !call.setUp()).toList();
   }

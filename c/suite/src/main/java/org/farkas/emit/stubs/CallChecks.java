@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
@@ -109,6 +110,17 @@ public record CallChecks(
     if (request.ofModule() && commands(stubs) > (allCalls > 0 ? 1 : 0)) {
       out.line(OwnNames.markAll("expect_int(farkas_stub_calls(), %d);").formatted(allCalls));
     }
+    plan.checks(Check.Order.class)
+        .map(order -> order.first().stream().map(stubs::find).flatMap(Optional::stream).toList())
+        .filter(
+            calls ->
+                calls.stream().noneMatch(it -> it.irName().equals(test.inputs().kind().unit())))
+        .forEach(
+            calls ->
+                out.call(
+                    OwnNames.mark("expect_order"),
+                    calls.stream().map(it -> "&" + it.calls()).toList(),
+                    ";"));
   }
 
   /** How many commands the tests of the same function call. */

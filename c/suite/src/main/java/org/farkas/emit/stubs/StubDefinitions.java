@@ -83,10 +83,15 @@ public final class StubDefinitions {
     }
     for (Stub stub : stubs.all()) {
       CodeText own = new CodeText();
+      List<String> noted = new ArrayList<>();
+      if (stubs.notesOrder(stub)) {
+        noted.add(OwnNames.mark("farkas_command(") + stub.stem() + ");");
+      }
+      noted.addAll(stub.weak() ? List.of() : count);
       if (stub.planned()) {
-        planned(stub, stub.weak() ? List.of() : count, stubs.effectsOf(stub), own);
+        planned(stub, noted, stubs.effectsOf(stub), own);
       } else {
-        counted(stub, stub.weak() ? List.of() : count, stubs.effectsOf(stub), own);
+        counted(stub, noted, stubs.effectsOf(stub), own);
       }
       if (!stub.fileLocal()) { // one for function pointers is written only for tests that use it
         parts.put(SuiteParts.stub(stub.irName()), own.toString());
@@ -116,6 +121,7 @@ public final class StubDefinitions {
               ? OwnNames.mark("farkas_skip_rows(") + stub.stem() + ");"
               : stub.calls() + " = 0;");
     }
+    out.lines(orderReset(stubs));
     out.close("}").blank();
   }
 
@@ -156,7 +162,12 @@ public final class StubDefinitions {
     for (Stub stub : stubs.all()) {
       statements.add(stub.calls() + (stub.planned() ? " = " + stub.plannedCalls() : "") + " = 0;");
     }
+    statements.addAll(orderReset(stubs));
     return statements;
+  }
+
+  private static List<String> orderReset(Stubs stubs) {
+    return stubs.checksOrder() ? List.of(OwnNames.mark("farkas_order_count = 0;")) : List.of();
   }
 
   private static void counted(Stub stub, List<String> count, List<String> effects, CodeText out) {

@@ -23,6 +23,7 @@ import org.farkas.emit.syntax.RunTimeLengths;
 import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.exec.observe.AssertedCalls;
+import org.farkas.plan.Check;
 import org.farkas.plan.TestPlan;
 import org.farkas.plan.TestPlanner;
 import org.farkas.source.CType;
@@ -51,6 +52,7 @@ public final class Stubs {
   private final boolean stopTests;
   private final boolean forgetCalls;
   private TestPlanner planner;
+  private boolean checksOrder;
 
   private Stubs(EmissionRequest request) {
     this.request = request;
@@ -62,6 +64,16 @@ public final class Stubs {
   /** Whether some test ends in a stub call, so that all stubs count down to it. */
   public boolean stopTests() {
     return stopTests;
+  }
+
+  /** Whether some test checks the order of commands. */
+  boolean checksOrder() {
+    return checksOrder;
+  }
+
+  /** Whether a stub notes its calls for those checks. */
+  boolean notesOrder(Stub stub) {
+    return checksOrder && stub.command() && planner.hasOrder(stub.irName(), stub.summary());
   }
 
   /** Whether some test forgets the calls of its set-up. */
@@ -114,7 +126,15 @@ public final class Stubs {
     Set<String> commands =
         stubs.all().stream().filter(Stub::command).map(Stub::irName).collect(Collectors.toSet());
     stubs.planner =
-        new TestPlanner(request.source(), new AssertedCalls(false, commands, false), List.of());
+        new TestPlanner(
+            request.source(),
+            new AssertedCalls(false, commands, false, request.assertedCalls().strict()),
+            List.of());
+    stubs.checksOrder =
+        request.assertedCalls().strict()
+            && request.tests().stream()
+                .anyMatch(
+                    it -> stubs.plan(request, it).checks(Check.Order.class).findAny().isPresent());
     return stubs;
   }
 

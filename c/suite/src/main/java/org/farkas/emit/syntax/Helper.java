@@ -41,6 +41,7 @@ public enum Helper {
   STOP_IN_STUB("farkas_stop_in_stub.c", "farkas_count_down("),
   STOP_WHEN_IDLE("farkas_stop_when_idle.c", "FARKAS_UNTIL_IDLE("),
   FROM_BITS("from_bits.c", "farkas_float(", "farkas_double("),
+  SHOWN("farkas_shown.c", "expect_text(", "expect_chars(", "expect_call(", "expect_nth_call("),
   EXPECT_INT("expect_int.c", "expect_int("),
   EXPECT_UNSIGNED("expect_unsigned.c", "expect_unsigned("),
   EXPECT_TRUE("expect_true.c", "expect_true("),
@@ -56,6 +57,7 @@ public enum Helper {
   EXPECT_NEAR("expect_near.c", "expect_near("),
   EXPECT_CALL("expect_call.c", "expect_call(", "expect_nth_call("),
   EXPECT_NTH_CALL("expect_nth_call.c", "expect_nth_call("),
+  EXPECT_ORDER("expect_order.c", "farkas_command("),
   EXPECT_DOUBLES("expect_doubles.c", "expect_doubles(");
 
   private final String resource;

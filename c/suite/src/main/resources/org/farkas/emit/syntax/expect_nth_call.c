@@ -5,7 +5,7 @@
 \
         farkas_line = __LINE__; \
         if (!(arguments)) { \
-            farkas_differs(FARKAS_TEXT(#stub), ": expected call %d with %s", number, \
-                           FARKAS_TEXT(#arguments)); \
+            farkas_call_differs(stub, ": expected call %d with %s", number, \
+                                FARKAS_TEXT(#arguments)); \
         } \
     } while (0)

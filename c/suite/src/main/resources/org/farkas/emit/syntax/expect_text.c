@@ -15,7 +15,11 @@ static void farkas_expect_text(
         i++;
     }
     if (actual[i] != text[i]) {
+#ifdef FARKAS_FREESTANDING
         farkas_differs(
             what, ": expected %s, got 0x%02x as character %lu", name, actual[i] & 0xff, i);
+#else
+        farkas_differs(what, ": expected %s, got %s", name, farkas_shown(actual, -1, i));
+#endif
     }
 }

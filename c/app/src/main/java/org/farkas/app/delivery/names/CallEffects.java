@@ -2,27 +2,19 @@ package org.farkas.app.delivery.names;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.base.WeakIdentityCache;
-import org.farkas.criteria.Ledger;
-import org.farkas.criteria.SuitePlan;
+import org.farkas.app.delivery.Masks;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.emit.values.InputSpellings;
-import java.util.regex.Pattern;
-import org.farkas.app.delivery.Masks;
 import org.farkas.model.RunEnd;
 import org.farkas.search.UnknownBytes;
-import org.farkas.testcase.InputVector;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
@@ -37,6 +29,7 @@ import org.farkas.source.entries.Preparation;
 import org.farkas.source.tree.Expression.NotNull;
 import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
@@ -197,7 +190,8 @@ final class CallEffects {
   /** The scalars that the call changes. Those whose new values have names come first. */
   private List<String> changes() {
     List<String> changes = new ArrayList<>();
-    for (InputObject object : InputFacts.smallObjects(source, inputs).filter(it -> !it.holdsInput()).toList()) {
+    for (InputObject object :
+        InputFacts.smallObjects(source, inputs).filter(it -> !it.holdsInput()).toList()) {
       ObjectValue before = inputs.values().get(object.id());
       if (object.id() >= run.after().size()
           || !(object.origin() instanceof InputObject.Pointee
@@ -220,8 +214,15 @@ final class CallEffects {
               InputFacts.label(inputs, cell.path())
                   .replaceAll("\\[\\d+]|\\{\\d+}|.*(\\.|->)|\\*|\\w*_(new|call)\\d_", "");
           Optional<String> value =
-              InputFacts.spelled(cell.type(), after, cell.bitOffset(), cell.bitWidth(), spellings.of(object.id()))
-                  .filter(text -> !text.matches("large|negative|fraction") && !cell.path().endsWith("]"));
+              InputFacts.spelled(
+                      cell.type(),
+                      after,
+                      cell.bitOffset(),
+                      cell.bitWidth(),
+                      spellings.of(object.id()))
+                  .filter(
+                      text ->
+                          !text.matches("large|negative|fraction") && !cell.path().endsWith("]"));
           changes.add("sets " + name + value.map(text -> " to " + text).orElse(""));
         }
       }
@@ -358,9 +359,9 @@ final class CallEffects {
       return Optional.empty();
     }
     return object.recipes().getFirst().preparation().stream()
-            .flatMap(step -> HistoryInputs.of(step, inputs).stream())
-            .flatMap(history -> history.made().reversed().stream())
-            .findFirst()
-            .map(made -> made.call().callee());
+        .flatMap(step -> HistoryInputs.of(step, inputs).stream())
+        .flatMap(history -> history.made().reversed().stream())
+        .findFirst()
+        .map(made -> made.call().callee());
   }
 }

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class InputFacts {
   /** Larger objects are buffers and tables, whose single elements say little. */
-  private static final int MAX_OBJECT_BYTES = 2_048;
+  private static final int MAX_OBJECT_BYTES = 16 << 10;
 
   private static final int MAX_ELEMENTS = 16;
 
@@ -102,7 +102,10 @@ final class InputFacts {
     return List.copyOf(facts.values());
   }
 
-  /** The unit's own arguments come first, and then the latest results of stubs. A text says more than a number. */
+  /**
+   * The unit's own arguments come first, and then the latest results of stubs. A text says more
+   * than a number.
+   */
   private int rank(InputObject object) {
     return switch (object.origin()) {
       case InputObject.StubResult _ -> 2 * inputs.objectCount() - object.id();

@@ -278,7 +278,7 @@ public final class OpenModule implements ModuleCode {
         headers,
         List.of(),
         ModuleHeader.program(paths.flags(), paths.otherNames()),
-        options.general().assertsAllCalls(),
+        options.general().checks().allCalls(),
         options.general().source().entries().cpp().edition(),
         stubbed);
   }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.app.delivery.names.PlannedNames;
 import org.farkas.app.generate.SearchResults;
 import org.farkas.base.Budget;
@@ -52,7 +51,15 @@ final class SuiteSelection {
             .filter(test -> test.clean() && module.kept.contains(test.inputs()))
             .collect(Collectors.toMap(Candidate::inputs, Candidate::number, Math::min));
     Set<Integer> kept = new HashSet<>(first.values());
-    return SearchResults.plan(result, module.engine.stubFailures(), kept, leftOut, ledger, decisions(ledger), work, whole);
+    return SearchResults.plan(
+        result,
+        module.engine.stubFailures(),
+        kept,
+        leftOut,
+        ledger,
+        decisions(ledger),
+        work,
+        whole);
   }
 
   /** Tells the ledger which tests kill the mutants of its boundary targets. */
@@ -70,9 +77,7 @@ final class SuiteSelection {
         ledger.targets().stream().map(Target::function).collect(Collectors.toSet()));
   }
 
-  /**
-   * The plan with the tests in the order of their numbers. Committed tests keep their names.
-   */
+  /** The plan with the tests in the order of their numbers. Committed tests keep their names. */
   static SuitePlan named(
       List<Integer> chosen,
       List<Candidate> tests,

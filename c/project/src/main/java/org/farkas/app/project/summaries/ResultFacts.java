@@ -2,25 +2,25 @@ package org.farkas.app.project.summaries;
 
 import static org.farkas.source.stubs.StubSummary.ABSENT;
 
-import org.farkas.source.stubs.StubSummary.Allocates;
-import org.farkas.source.stubs.StubSummary.Success;
-import org.farkas.source.stubs.StubSummary.Succeeds;
-import org.farkas.exec.stubs.ErrorPaths;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.farkas.exec.stubs.ErrorPaths;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.source.stubs.StubSummary;
+import org.farkas.source.stubs.StubSummary.Allocates;
 import org.farkas.source.stubs.StubSummary.Fact;
 import org.farkas.source.stubs.StubSummary.NeverNull;
 import org.farkas.source.stubs.StubSummary.ReturnsOneOf;
 import org.farkas.source.stubs.StubSummary.ReturnsRange;
 import org.farkas.source.stubs.StubSummary.SetsErrno;
+import org.farkas.source.stubs.StubSummary.Succeeds;
+import org.farkas.source.stubs.StubSummary.Success;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds the values that a function may return, and whether it sets {@code errno}. */

@@ -1,0 +1,30 @@
+package org.farkas.job.options;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What tests check beside results and state.
+ *
+ * @param allCalls whether they also count the stub calls of queries and of their set-up
+ * @param strictCalls whether they count the calls of callbacks, and check the order of commands
+ * @param pinsValues whether they state the constants and initial values that they depend on
+ */
+@NullMarked
+public record Checks(boolean allCalls, boolean strictCalls, boolean pinsValues) {
+  public static final Checks BASIC = new Checks(false, false, false);
+
+  /**
+   * Reads the options.
+   *
+   * @param strictByDefault false for an output folder of an earlier release
+   */
+  public static Checks of(Settings settings, boolean strictByDefault) {
+    String strict = settings.find(Options.STRICT_CHECKS).orElse(strictByDefault ? "on" : "off");
+    if (!strict.matches("on|off")) {
+      throw Values.bad("--strict-checks must be on or off, not '" + strict + "'", "");
+    }
+    boolean on = strict.equals("on");
+    return new Checks(
+        RunOptions.assertsAllCalls(settings), on && !settings.has(Options.ASSERT_CALLS), on);
+  }
+}
