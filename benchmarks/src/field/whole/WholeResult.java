@@ -3,6 +3,7 @@ package field.whole;
 import field.Command;
 import field.Share;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param sources its main sources, as in the manifest
  * @param status the exit code of Farkas, or {@link Command#TIMED_OUT}
  * @param seconds the wall time of Farkas
+ * @param tests the columns of {@link TestCounts}
  * @param mutants the killed ones of a {@link MutantSample}
  */
 @NullMarked
@@ -24,6 +26,7 @@ record WholeResult(
     SuiteCoverage coverage,
     @Nullable JavaEffort java,
     @Nullable RunAccount account,
+    @Nullable Map<String, Long> tests,
     @Nullable Share mutants) {
 
   String exitCode() {
@@ -31,6 +34,7 @@ record WholeResult(
   }
 
   WholeResult withMutants(Share killed) {
-    return new WholeResult(commit, sources, status, seconds, coverage, java, account, killed);
+    return new WholeResult(
+        commit, sources, status, seconds, coverage, java, account, tests, killed);
   }
 }

@@ -66,6 +66,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
                 ? JavaEffort.of(java, clone, costs, run.seconds())
                 : null,
             RunAccount.of(clone.resolve("farkas-out"), run, costs, coverage.remarks()),
+            TestCounts.of(clone, costs),
             null));
   }
 

@@ -63,6 +63,7 @@ record WholeTable(RunStore store, PrintStream out) {
       store.read(base).ifPresent(it -> runs.put(base.repository(), it));
     }
     AccountTable.print("targets", runs, store.budget(), out);
+    TestCounts.print(runs, out);
     if (runs.size() < bases.size()) {
       out.println("Not yet measured: " + (bases.size() - runs.size()) + ". Run again to go on.");
     }

@@ -283,6 +283,40 @@ __attribute__((noinline)) void farkas_free(void *block)
     }
 }
 
+#ifndef FARKAS_FREESTANDING
+/* Bytes as a string literal, from shortly before a position. A negative size means a string. */
+static __attribute__((unused)) const char *farkas_shown(
+    const void *data, long size, unsigned long position)
+{
+    static char shown[4 * 60 + 9];
+    const unsigned char *bytes = (const unsigned char *)data;
+    long i = position > 40 ? (long)position - 40 : 0;
+    long end = i + 60;
+    char *to = shown + 3;
+    const char *start = i > 0 ? shown : to;
+
+    shown[0] = shown[1] = shown[2] = '.';
+    for (*to++ = '"'; i < end && (size < 0 ? bytes[i] != 0 : i < size); i++) {
+        if (bytes[i] == '"' || bytes[i] == '\\' || bytes[i] < ' ' || bytes[i] > '~') {
+            *to++ = '\\';
+        }
+        if (bytes[i] >= ' ' && bytes[i] <= '~') {
+            *to++ = (char)bytes[i];
+        } else if (bytes[i] == '\n') {
+            *to++ = 'n';
+        } else {
+            *to++ = 'x';
+            *to++ = "0123456789abcdef"[bytes[i] >> 4];
+            *to++ = "0123456789abcdef"[bytes[i] & 15];
+        }
+    }
+    to[0] = '"';
+    to[1] = to[2] = to[3] = i == end ? '.' : '\0';
+    to[4] = '\0';
+    return start;
+}
+#endif
+
 #define expect_int(actual, expected) \
     (farkas_line = __LINE__, \
      farkas_expect_int(FARKAS_TEXT(#actual), (long long)(actual), \
@@ -323,20 +357,34 @@ static void farkas_expect_not_null(const char *what, const void *actual)
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
      farkas_expect_chars(FARKAS_TEXT(#array), (const void *)(array), sizeof(array), \
-                         text, sizeof(text) - 1))
+                         farkas_spelling(#text), text, sizeof(text) - 1))
 
-static void farkas_expect_chars(
-    const char *what, const void *array, unsigned long size, const char *text, unsigned long length)
+#ifdef FARKAS_FREESTANDING
+#define farkas_spelling(text) 0 /* a board has no room for it */
+#else
+#define farkas_spelling(text) text
+#endif
+
+static void farkas_expect_chars(const char *what, const void *array, unsigned long size,
+                                const char *name, const char *text, unsigned long length)
 {
     const unsigned char *actual = array;
     unsigned long i;
 
+    (void)name;
     for (i = 0; i < size; i++) {
         unsigned char expected = i < length ? (unsigned char)text[i] : 0;
 
         if (actual[i] != expected) {
+#ifdef FARKAS_FREESTANDING
             farkas_differs(
                 what, "[%lu]: expected character 0x%02x, got 0x%02x", i, expected, actual[i]);
+#else
+            while (size > 0 && actual[size - 1] == 0) {
+                size--;
+            }
+            farkas_differs(what, ": expected %s, got %s", name, farkas_shown(actual, (long)size, i));
+#endif
             return;
         }
     }

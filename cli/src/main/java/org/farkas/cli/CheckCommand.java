@@ -54,6 +54,7 @@ final class CheckCommand extends Subcommand {
           Options.ACCEPT,
           Options.ACCEPT_ONLY,
           Options.PRUNE,
+          Options.POLISH,
           Options.FORCE,
           Options.INSTALL,
           Options.SEEDS,

@@ -9,6 +9,7 @@ import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.coverage.BoardMeter;
 import org.farkas.app.jvm.ClassReplay;
+import org.farkas.app.project.build.BoardFiles;
 import org.farkas.app.report.ReportJob;
 import org.farkas.app.run.RunJob;
 import org.farkas.base.DiagnosticException;
@@ -98,6 +99,7 @@ final class RunCommand extends Subcommand {
                   new RunJob.Hooks(
                       timeoutMillis, java::outcomes, suite -> console.print(RunText.of(suite))));
     }
+    board.ifPresent(_ -> BoardFiles.use(out));
     console.print("\n" + RunText.summary(run));
     boolean contradicted = board.isPresent() && !noCoverage && measure(out, board.get(), run);
     ExitStatus status = run.passed() && !contradicted ? ExitStatus.DECIDED : ExitStatus.OPEN;

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
 import org.farkas.base.FrontEndPass;
+import org.farkas.base.TestFlaw;
 import org.farkas.base.json.AddedLater;
 import org.farkas.base.json.RecordJson;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +25,7 @@ public record RunCosts(
     long compilerMillis,
     long searchMillis,
     @AddedLater Map<Activity, Long> stageMillis,
+    @AddedLater Map<TestFlaw, Long> flawedTests,
     Map<String, Map<FrontEndPass, Integer>> passes) {
   /** The system property that names the file for them. */
   public static final String PROPERTY = "farkas.costs";
@@ -45,6 +47,7 @@ public record RunCosts(
                   Activity.SEARCH.millis(),
                   Stream.of(Activity.values())
                       .collect(Collectors.toMap(it -> it, Activity::millis)),
+                  Stream.of(TestFlaw.values()).collect(Collectors.toMap(it -> it, TestFlaw::count)),
                   passes)));
     } catch (IOException e) {
       DebugLog.failure("cannot write " + file, e);

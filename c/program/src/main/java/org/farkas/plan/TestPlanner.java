@@ -200,16 +200,19 @@ public final class TestPlanner {
 
   /**
    * The calls without the sizes of allocations, and without what earlier calls have left in a
-   * buffer that the first call got uninitialised.
+   * buffer that the first call got uninitialised. Only strict checks have variable arguments.
    */
-  private static List<ObservedCall> withoutAccidents(
-      List<ObservedCall> calls, StubSummary summary) {
+  private List<ObservedCall> withoutAccidents(List<ObservedCall> calls, StubSummary summary) {
     List<ObservedCall> plain = new ArrayList<>();
     for (ObservedCall call : calls) {
       Map<Integer, ObservedCall.Contents> values = new HashMap<>(call.values());
       summary
           .all(StubSummary.Allocates.class)
           .forEach(it -> values.keySet().removeAll(List.of(it.size(), it.count())));
+      source
+          .function(call.function())
+          .filter(it -> it.type().variadic() && !asserted.strict())
+          .ifPresent(it -> values.keySet().removeIf(i -> i >= it.type().parameters().size()));
       Map<Integer, ObservedCall.Contents> pointees = new HashMap<>(call.pointees());
       calls
           .getFirst()

@@ -8,7 +8,8 @@ import java.util.Optional;
  * A call of a function without source, as a run made it.
  *
  * @param function the stub's IR name
- * @param values by parameter index, all arguments, as far as they are known
+ * @param values by parameter index, all arguments, as far as they are known; of variable ones, the
+ *     first of type {@code int}
  * @param pointees by parameter index, the first bytes that a pointer points to during the call
  * @param setUp whether the test's set-up makes the call, before the function under test runs
  */

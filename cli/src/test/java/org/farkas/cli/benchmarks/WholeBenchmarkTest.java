@@ -51,7 +51,8 @@ class WholeBenchmarkTest {
             whole("exec '%s/farkas' \"$@\" --exclude two.c".formatted(CHECKOUT), 30, "--mutants"))
         .contains("2 of 4 mutants killed")
         .containsPattern("acme/pair . 50.0 % \\(2 of 4\\) . 1 of 1 . [\\d.]+ . 0 ")
-        .contains("| acme/pair | yes | 3 |");
+        .contains("| acme/pair | yes | 3 |")
+        .containsPattern("acme/pair . [2-9] . 0 . 0 . 0 . [1-9] . 0 . 0 ");
   }
 
   @Test

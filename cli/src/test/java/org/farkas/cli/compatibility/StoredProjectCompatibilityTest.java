@@ -145,7 +145,7 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
     assertThat(generateAgain("cpp")).as(said()).isZero();
 
     assertThat(Files.readAllLines(results().resolve("cpp/scenarios/gauge.jsonl")))
-        .filteredOn(it -> it.contains("check_level_gt_9_true"))
+        .filteredOn(it -> it.contains("level_gt_9_true"))
         .singleElement(InstanceOfAssertFactories.STRING)
         .contains("level", "10");
   }

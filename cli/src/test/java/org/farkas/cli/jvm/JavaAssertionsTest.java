@@ -202,8 +202,7 @@ class JavaAssertionsTest extends JavaFixture {
             "--strengthen",
             "on",
             "--deterministic");
-    assertThat(suite)
-        .contains("WhenWidthIsNotOtherWidth", "WhenHeightIsNotOtherHeight", "WithQuotedSetTo");
+    assertThat(suite).contains("WhenWidthIs", "WhenHeightIs", "ForQuoted");
     assertThat(failuresWith("java.util.Objects.hash(width, height)", "0")).isPositive();
     assertThat(failuresWith("hash(width, height)", "hash(height, width, 7)")).isZero();
   }
@@ -228,7 +227,7 @@ class JavaAssertionsTest extends JavaFixture {
             "on",
             "--deterministic");
     assertThat(suite)
-        .contains("WhenBaseIs")
+        .contains("ExceptionForBase")
         .doesNotContain("NumberIsNotPositive", "NumberIsPositive");
   }
 
@@ -351,7 +350,7 @@ class JavaAssertionsTest extends JavaFixture {
             "on");
 
     assertThat(suite)
-        .contains(".setCity(", "ExceptionForUnknownProduct", "ExceptionForWrongPrice")
+        .contains(".setCity(", "checkThrowsUnknownProduct", "checkThrowsWrongPrice")
         .doesNotContain("to null");
   }
 
@@ -497,12 +496,13 @@ class JavaAssertionsTest extends JavaFixture {
             """);
     assertThat(suite)
         .contains(
-            "void admitReturnsNotFoundWhenLoadIsMaxLoad()",
+            "void admitReturnsNotFoundForMaxLoad()",
+            "void isSignReturnsTrueForPlus()",
             "assertEquals(Gate.NOT_FOUND, gate.admit(Gate.MAX_LOAD));",
             "gate.isSign('+')",
             "@BeforeEach")
         .containsOnlyOnce("new Gate()")
-        .doesNotContain("RETRIES", "WhenNoteIsNull");
+        .doesNotContain("RETRIES", "NullNote");
     assertThat(tests("Gate", "FindingsTest"))
         .contains("void mainThrowsArrayIndexOutOfBoundsException()");
   }

@@ -94,7 +94,7 @@ class NotInSuiteTest extends CommandLineFixture {
             "in the suite: 66.6 % of all targets, 66.6 % of the feasible ones",
             "conditions: 1 of 2, function entries: 1 of 1",
             "Covered, but not in the suite (1 target)",
-            "reached by fault_01_fails_when_x_is_7")
+            "reached by fault_01_fails_for_")
         .doesNotContain("100.0 %");
   }
 

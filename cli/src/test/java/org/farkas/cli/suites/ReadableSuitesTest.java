@@ -53,8 +53,9 @@ class ReadableSuitesTest extends CommandLineFixture {
 
     assertThat(suite)
         .contains(
-            "test_open_port_returns_EINVAL_when_length_gt_MAX(void)",
-            "test_open_port_returns_EPERM_when_mode_is_not_M(void)",
+            "test_open_port_returns_EINVAL_for_length_",
+            "test_open_port_returns_EPERM_for_mode_0(void)",
+            "test_open_port_returns_EIO_when_send_returns_NAK(void)",
             "expect_int(result, -EINVAL);",
             ", 'M', ",
             "(p.flags), READ | WRITE);",
@@ -66,7 +67,7 @@ class ReadableSuitesTest extends CommandLineFixture {
 
   @Test
   @Unstrengthened
-  void aLoggingMacroIsNoCauseButAGuardInAMacroIs() throws IOException {
+  void theCauseIsTheInputThatChangesTheResult() throws IOException {
     String suite =
         suiteOf(
             """
@@ -84,10 +85,8 @@ class ReadableSuitesTest extends CommandLineFixture {
             """);
 
     assertThat(suite)
-        .contains(
-            "test_check_returns_1_when_size_gt_9(void)",
-            "test_check_returns_2_when_not_ready(void)")
-        .containsPattern("test_check_returns_1_when_(not_)?verbose_and_size_gt_9\\(");
+        .contains("test_check_returns_2_for_ready_0(void)", "test_check_returns_0_for_size_0(void)")
+        .containsPattern("test_check_returns_1_\\w*when_verbose_is_1\\(");
   }
 
   @Test

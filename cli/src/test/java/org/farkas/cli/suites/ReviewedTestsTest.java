@@ -60,7 +60,7 @@ int scaled(unsigned short baud) { return baud / 16; }
             ".fast = 1",
             "farkas_changed_bits(f, on), 1)",
             "expect_int(errno, EINVAL)",
-            "when_probe_fails",
+            "when_probe_returns_minus_1",
             "farkas_returns(probe, ",
             "scaled(9600)");
     assertThat(suite.substring(suite.indexOf("void test_box_take")).split("\n}", -1)[0])
@@ -141,13 +141,13 @@ char *after(char *text, unsigned char n) { return text ? text : text + n * 0; }
     deliver();
 
     assertThat(text("test_unit_library.c"))
-        .contains("for_null_area")
+        .contains("for_NULL_area")
         .containsPattern(
             "counter_add\\(counter, ([1-9]\\d*)\\);\\s+expect_int\\(counter_total\\(counter\\),"
                 + " \\1\\)");
     assertThat(text("test_unit.c"))
         .contains(
-            "when_flash_write_fails",
+            "when_flash_write_returns_minus_1",
             "farkas_returns(flash_write, -1);",
             "expect_nth_call(flash_write, 2, farkas_with(offset, 248)")
         .doesNotContain("0xffff");

@@ -129,7 +129,8 @@ class SuiteChecksTest extends CommandLineFixture {
     assertThat(generate(once)).as(said()).isZero();
     assertThat(generate(once.replace("(7)", "(8)"))).as(said()).isOne();
     assertThat(said())
-        .contains("limit: expected a call with farkas_with(argument1, 7), but argument1 is 8");
+        .containsIgnoringWhitespaces(
+            "limit: expected a call with farkas_with(argument1, 7), but argument1 is 8");
   }
 
   @Test

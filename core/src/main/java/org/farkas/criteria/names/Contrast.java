@@ -1,6 +1,8 @@
 package org.farkas.criteria.names;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -54,22 +56,9 @@ public final class Contrast {
 
   /** An explanation for each test. */
   public static List<Explanation> of(List<Example> tests, Runs runs) {
-    Map<String, List<Integer>> byFunction = new LinkedHashMap<>();
-    for (int i = 0; i < tests.size(); i++) {
-      byFunction.computeIfAbsent(tests.get(i).function(), _ -> new ArrayList<>()).add(i);
-    }
     Map<Integer, Explanation> all = new HashMap<>();
-    for (List<Integer> siblings : byFunction.values()) {
-      int plainest =
-          siblings.stream()
-              .min(
-                  Comparator.comparing(
-                      tests::get,
-                      Comparator.comparingLong(Example::failures)
-                          .thenComparing(it -> !it.succeeds())
-                          .thenComparingLong(Example::absences)
-                          .thenComparingLong(Example::size)))
-              .orElseThrow();
+    for (List<Integer> siblings : byFunction(tests)) {
+      int plainest = plainest(tests, siblings);
       Map<String, Integer> contrasted = new HashMap<>();
       for (int test : siblings) {
         if (test != plainest) {
@@ -86,6 +75,38 @@ public final class Contrast {
     return IntStream.range(0, tests.size())
         .mapToObj(it -> Objects.requireNonNull(all.get(it)))
         .toList();
+  }
+
+  /** The positions of the tests, in an order in which each function starts with its plainest. */
+  public static List<Integer> plainestFirst(List<Example> tests) {
+    List<Integer> order = new ArrayList<>(IntStream.range(0, tests.size()).boxed().toList());
+    for (List<Integer> siblings : byFunction(tests)) {
+      int plainest = plainest(tests, siblings);
+      if (tests.get(plainest).succeeds()) {
+        int place = order.indexOf(siblings.getFirst());
+        order.add(place, order.remove(order.indexOf(plainest)));
+      }
+    }
+    return order;
+  }
+
+  private static Collection<List<Integer>> byFunction(List<Example> tests) {
+    Map<String, List<Integer>> byFunction = new LinkedHashMap<>();
+    for (int i = 0; i < tests.size(); i++) {
+      byFunction.computeIfAbsent(tests.get(i).function(), _ -> new ArrayList<>()).add(i);
+    }
+    return byFunction.values();
+  }
+
+  private static int plainest(List<Example> tests, List<Integer> siblings) {
+    return Collections.min(
+        siblings,
+        Comparator.comparing(
+            tests::get,
+            Comparator.comparingLong(Example::failures)
+                .thenComparing(it -> !it.succeeds())
+                .thenComparingLong(Example::absences)
+                .thenComparingLong(Example::size)));
   }
 
   private static Explanation explained(List<Example> tests, int test, int plainest, Runs runs) {
@@ -129,7 +150,11 @@ public final class Contrast {
     long causes =
         sorted.stream()
             .limit(1)
-            .filter(it -> it.kind() != Circumstance.Kind.STATE || contrasted.containsKey(it.key()))
+            .filter(
+                it ->
+                    !it.connective().equals("when")
+                        || it.kind() == Circumstance.Kind.FAILURE
+                        || contrasted.containsKey(it.key()))
             .filter(it -> !it.value().equals(Wording.VALID))
             .count();
     return new Explanation(sorted, (int) causes);

@@ -24,9 +24,17 @@ public record Example(
     return effects.isEmpty() ? "" : effects.getFirst();
   }
 
-  /** The number of inputs that are null or empty. */
+  /** The number of inputs that are null or empty, and of arguments that are zero. */
   long absences() {
-    return circumstances.stream().filter(it -> it.value().matches("(?i)null|empty")).count();
+    return circumstances.stream()
+        .filter(
+            it ->
+                it.value()
+                    .matches(
+                        it.kind() == Circumstance.Kind.ARGUMENT
+                            ? "(?i)null|empty|0"
+                            : "(?i)null|empty"))
+        .count();
   }
 
   long failures() {

@@ -31,9 +31,17 @@ public final class Wording {
               .split(",", -1));
 
   private static final Set<String> QUALITIES =
-      Set.of(Circumstance.NULL, Circumstance.EMPTY, VALID, "null", "large", "negative", "blank");
+      Set.of(
+          Circumstance.NULL,
+          Circumstance.EMPTY,
+          VALID,
+          "null",
+          "large",
+          "negative",
+          "blank",
+          "present");
 
-  private static final Pattern PIECE = Pattern.compile("(?s)[A-Za-z0-9]+(?: [A-Za-z0-9]+)*|.");
+  private static final Pattern PIECE = Pattern.compile("(?s)[A-Za-z0-9]+(?:[ _][A-Za-z0-9]+)*|.");
   private static final Pattern SHORT_NUMBER = Pattern.compile("-?\\d{1,7}(\\.\\d{1,3})?");
   private static final Pattern CONSTANT = Pattern.compile("-?[A-Z][A-Z\\d]*_[A-Z\\d_]+");
   private static final Pattern FIRST_WORD =

@@ -69,7 +69,7 @@ class TestNamesTest {
         .containsExactly(
             "returns_minus_1_for_name_x",
             "returns_0_for_NULL_name",
-            "returns_0_for_name_y",
+            "returns_0_when_log_fails",
             "returns_1_for_name_abc");
     assertThat(contrasts).containsOnly(3);
   }

@@ -31,6 +31,7 @@ import org.farkas.job.Version;
 import org.farkas.job.Work;
 import org.farkas.job.options.Samples;
 import org.farkas.job.output.OutputFile;
+import org.farkas.job.project.SuitePolicy;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.mutants.ClassMutants;
@@ -243,6 +244,9 @@ final class ClassSubject implements Subject, JobOptions {
             budget(unit, times.shrinkMillis()),
             strengthening(unit, times));
 
+    if (committed.isPresent() && !unit.whole().cancelled()) {
+      SuitePolicy.reportUnpolished(builder.unpolished(), user::note);
+    }
     List<String> notes = new ArrayList<>(builder.notes());
     if (!options.install() && Files.exists(code.ownTests(file()))) {
       user.note(
@@ -270,11 +274,16 @@ final class ClassSubject implements Subject, JobOptions {
     return committed.filter(Committed::checks).isPresent();
   }
 
+  private boolean polishes() {
+    return committed.filter(it -> it.tests().polishes()).isPresent();
+  }
+
   boolean needsSearch() {
     if (committed.filter(it -> !it.tests().isWritten()).isPresent()) {
       return false;
     }
-    return !additions().again().isEmpty()
+    return polishes()
+        || !additions().again().isEmpty()
         || (subject.gap().filter(it -> !it.needsSearch()).isEmpty()
             && committed
                 .filter(
@@ -288,7 +297,9 @@ final class ClassSubject implements Subject, JobOptions {
 
   /** What the committed tests leave, once those that fail have their new assertions. */
   private Goals goals(Additions additions, ChildJvm jvm) {
-    if (committed.filter(it -> it.tests().exists()).isEmpty() || subject.mutants().isPresent()) {
+    if (committed.filter(it -> it.tests().exists()).isEmpty()
+        || polishes()
+        || subject.mutants().isPresent()) {
       return subject.goals();
     }
     BitSet gap = committed.orElseThrow().tests().gap(subject.goals());

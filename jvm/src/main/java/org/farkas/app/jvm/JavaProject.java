@@ -377,7 +377,7 @@ final class JavaProject implements Project {
       Optional<OpenClass> subject =
           measured.or(() -> sameCode ? Optional.of(subject()) : Optional.empty());
       if (sameCode
-          && !project.policy().prune()
+          && !project.policy().revises()
           && !project.force()
           && (!project.policy().checks()
               || files.sources().isEmpty()

@@ -5,12 +5,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -89,16 +91,48 @@ public final class Observers {
                     && reached(each).allMatch(method -> method.assigned().isEmpty()));
   }
 
-  /** The method of a builder that makes its product, whose observers show the builder's state. */
+  /**
+   * The method of a builder that makes its product, whose observers show the builder's state. It
+   * reads most of the fields that the builder's chained methods change.
+   */
   Optional<Operation> productOf(Class<?> type) {
-    return catalog.operations().of(type).stream()
+    List<Operation> methods =
+        catalog.operations().of(type).stream()
+            .filter(each -> each.hasReceiver() && each.kind() == Messages.Kind.METHOD)
+            .toList();
+    Set<String> settings =
+        methods.stream()
+            .filter(each -> each.result().isAssignableFrom(type) && !isOfJdk(each))
+            .flatMap(this::reached)
+            .filter(each -> !each.name().equals("<init>"))
+            .flatMap(each -> each.modified().stream())
+            .collect(Collectors.toSet());
+    ToLongFunction<Operation> uses =
+        operation ->
+            reached(operation)
+                .flatMap(each -> each.read().stream())
+                .distinct()
+                .filter(settings::contains)
+                .count();
+    return methods.stream()
+        .filter(each -> each.parameters().isEmpty() && !Visibility.isJdk(each.result()))
         .filter(
             each ->
-                each.hasReceiver()
-                    && each.parameters().isEmpty()
-                    && each.name().matches("build|create")
-                    && !Visibility.isJdk(each.result()))
-        .findFirst();
+                each.name().matches("build|create")
+                    || (!each.result().isAssignableFrom(type)
+                        && isQuery(each, 0)
+                        && isPure(each)
+                        && !reached(each).allMatch(MethodFacts::onlyMovesFields)
+                        && uses.applyAsLong(each) > 0))
+        .max(Comparator.comparingLong(uses));
+  }
+
+  /** Whether it is a chained method of a builder, which only the product shows. */
+  public boolean setsUpProduct(Operation operation) {
+    return operation.kind() == Messages.Kind.METHOD
+        && operation.hasReceiver()
+        && operation.result() == operation.owner()
+        && productOf(operation.owner()).isPresent();
   }
 
   /** Whether an observer reads a field that another operation may change. */
@@ -185,6 +219,12 @@ public final class Observers {
         : !hasText && !Map.class.isAssignableFrom(type) && !Collection.class.isAssignableFrom(type);
   }
 
+  private boolean isPure(Operation operation) {
+    return reached(operation).findAny().isPresent()
+        && reached(operation)
+            .allMatch(each -> each.assigned().isEmpty() || each.name().equals("<init>"));
+  }
+
   private boolean observes(Operation operation) {
     if (!isQuery(operation, 0)) {
       return false;
@@ -201,12 +241,8 @@ public final class Observers {
     if (catalog.generated().contains(operation)) {
       return operation.owner().isRecord() && !operation.name().equals("toString");
     }
-    boolean pure =
-        reached(operation).findAny().isPresent()
-            && reached(operation)
-                .allMatch(each -> each.assigned().isEmpty() || each.name().equals("<init>"));
     return QUERY.matcher(operation.name()).matches()
-        || (pure && showsState(operation))
+        || (isPure(operation) && showsState(operation))
         || (operation.hasReceiver() && isNamedAfterField(member));
   }
 

@@ -364,6 +364,7 @@ final class ProbeExpander {
         last.operation().hasReceiver() && last.arguments().getFirst().equals(step.result());
     Stream.concat(
             observers.of(raw).stream(), observers.productOf(raw).stream().filter(_ -> receiver))
+        .distinct()
         .filter(each -> !receiver || each != last.operation())
         .flatMap(each -> steps.call(step, each, null).stream())
         .forEach(each -> probe.add(each, probe.source));

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.criteria.names.Wording;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots;
 import org.farkas.jvm.names.NamedConstants;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.NullMarked;
 record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
   private static final List<String> COUNTS = List.of("One", "Two", "Three", "Four");
 
+  private static final int MAX_MESSAGE_LENGTH = 32;
+
   /** The first words of a message, up to a sign or a value. */
   private static final Pattern COMPLAINT = Pattern.compile("[A-Za-z]{2,}( [A-Za-z]{2,}\\b){1,3}");
 
@@ -36,7 +39,7 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
             .filter(_ -> test.checks().stream().anyMatch(it -> it.moment() == Check.Moment.MESSAGE))
             .map(it -> COMPLAINT.matcher(it.message()))
             .filter(Matcher::lookingAt)
-            .map(it -> "Reports " + it.group());
+            .map(it -> "Throws " + Wording.cut(it.group(), MAX_MESSAGE_LENGTH));
     Stream<String> values =
         test.checks().stream()
             .filter(it -> it.step() >= test.regular())
@@ -49,22 +52,13 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
                                     + " ")
                                 ::concat)
                         .stream());
-    return Stream.of(Stream.of(of(test)), complaint, values).flatMap(it -> it).toList();
+    return Stream.of(complaint, Stream.of(of(test)), values).flatMap(it -> it).toList();
   }
 
   private static Optional<String> literal(Check check) {
     return check.expected() instanceof Expected.Literal(Object value, double _)
         ? Words.exact(value).or(() -> Words.special(value))
         : Optional.empty();
-  }
-
-  /** The text of a result that has no other check. */
-  private static Optional<String> asText(TestCase test) {
-    return Optional.of(test.checks().stream().filter(it -> it.step() >= test.regular()).toList())
-        .filter(it -> it.size() == 1)
-        .map(List::getFirst)
-        .filter(it -> test.sequence().steps().get(it.step()).operation().name().equals("toString"))
-        .flatMap(BehaviourNames::literal);
   }
 
   private String of(TestCase test) {
@@ -100,7 +94,6 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
     }
     return result
         .flatMap(each -> result(each, test))
-        .or(() -> asText(test))
         .map(each -> "Returns " + each)
         .orElseGet(() -> "Returns" + kind(test));
   }
@@ -177,6 +170,7 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
                           : parameter(last, new Value.Literal(value)))
               .or(() -> Words.exact(value))
               .or(() -> Words.special(value));
+      case Expected.Text(String _, String text) -> Words.exact(text).or(() -> Words.special(text));
       case Expected.Constant constant -> Optional.of(Words.capital(constant.name()));
       case Expected.Same(int index) -> {
         Step same = test.sequence().steps().get(index);

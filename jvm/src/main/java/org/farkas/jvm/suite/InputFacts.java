@@ -1,10 +1,12 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.criteria.names.Wording;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.criteria.names.Circumstance;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.NullMarked;
 record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants constants) {
   /** In place of the position of an argument: the whole step. */
   static final int WHOLE = -1;
+
+  private static final Pattern NEEDS_SUBJECT =
+      Pattern.compile("null|empty|blank|true|false|large|negative|present|of size .*");
 
   /** A circumstance with its place in the test. */
   record Fact(Circumstance words, ArgumentPlace place) {}
@@ -78,20 +83,20 @@ record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants con
     Optional<String> value = constant.or(() -> value(test, place));
     boolean alone =
         constant.isPresent()
-            || value.isEmpty()
             || (places(test, place.step()).count() == 1
-                && !value.get().matches("null|empty|blank|true|false|large|negative|of .*"));
+                && value.filter(it -> !NEEDS_SUBJECT.matcher(it).matches()).isPresent());
     String name =
         parameters
             .of(call, place.position())
+            .filter(_ -> value.isPresent())
             .map(Words::variable)
-            .orElse(Words.type(call.parameters().get(place.position()).raw()));
+            .orElse(typeAt(test, place));
     return new Fact(
         new Circumstance(
             Kind.ARGUMENT,
             "argument " + place.position(),
             alone ? "" : name,
-            value.orElseGet(() -> typeAt(test, place))),
+            value.orElse(Wording.VALID)),
         place);
   }
 
@@ -182,9 +187,17 @@ record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants con
   }
 
   /** A literal, or the size of a collection. */
-  private static Optional<String> value(Sequence test, ArgumentPlace place) {
-    return switch (test.steps().get(place.step()).arguments().get(place.position())) {
+  private Optional<String> value(Sequence test, ArgumentPlace place) {
+    Step step = test.steps().get(place.step());
+    return switch (step.arguments().get(place.position())) {
+      case Value.Literal(Integer code)
+          when code >= ' '
+              && code <= '~'
+              && parameters.of(step, place.position()).filter(Words::isCharacter).isPresent() ->
+          Optional.of(Words.value((char) code.intValue()));
       case Value.Literal(Object value) -> Optional.of(Words.value(value));
+      case Value.Reference used when test.step(used).operation().owner() == Optional.class ->
+          Optional.of(test.step(used).arguments().isEmpty() ? Circumstance.EMPTY : "present");
       case Value.Reference used ->
           Optional.of(test.step(used))
               .filter(it -> it.operation().hasElements())

@@ -55,6 +55,7 @@ public final class SuiteBuilder {
   private Budget checks = Budget.ofMillis(Long.MAX_VALUE);
   private boolean accessorTests;
   private boolean trivial;
+  private long unpolished;
 
   /** With {@code allCalls}, the tests assert every call of a fake. */
   public SuiteBuilder(Catalog catalog, Goals goals, Launcher launcher, boolean allCalls) {
@@ -91,6 +92,11 @@ public final class SuiteBuilder {
   /** Whether the class has no targets, and none of its tests was worth keeping. */
   public boolean isTrivial() {
     return trivial;
+  }
+
+  /** The number of tests that lacked the time to shrink. */
+  public long unpolished() {
+    return unpolished;
   }
 
   /** What the user should know about tests that were lost, and faults that none shows. */
@@ -132,11 +138,12 @@ public final class SuiteBuilder {
               fitness,
               new SuitableStrings(parameters),
               new LibraryObjects(catalog, archive.values()));
+      TestSelection selection = new TestSelection(tools, budget);
       List<TestCase> chosen =
-          new TestSelection(tools, budget)
-              .choose(archive, goals, accessorTests).stream()
-                  .map(test -> oracle.assertions(test, jvm))
-                  .toList();
+          selection.choose(archive, goals, accessorTests).stream()
+              .map(test -> oracle.assertions(test, jvm))
+              .toList();
+      unpolished = selection.unpolished();
       again = stable.apply(recordedAgain(fitness, oracle, jvm));
       List<TestCase> repeatable = stable.apply(chosen);
       plain = TellingTests.of(catalog, goals, repeatable, accessorTests);

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.oracle.Expected;
+import org.farkas.jvm.oracle.Observers;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Operation;
@@ -56,6 +57,7 @@ final class TellingTests {
 
   private static boolean onlyAccesses(Catalog catalog, TestCase test) {
     return test.last().operation().kind() == Messages.Kind.METHOD
+        && !new Observers(catalog).setsUpProduct(test.last().operation())
         && test.run().sequence().steps().stream()
             .flatMap(it -> catalog.entryPoints().body(it.operation()).stream())
             .allMatch(it -> it.onlyMovesFields() || it.name().equals("<init>"));

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
 import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.oracle.Observers;
 import org.farkas.jvm.ranking.FaultNeeds;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.Findings;
@@ -33,6 +34,7 @@ final class TestSelection {
   private final Findings findings;
   private final Budget budget;
   private final List<Evaluation<Candidate>> chosen = new ArrayList<>();
+  private final List<Evaluation<Candidate>> late = new ArrayList<>();
   private final BitSet covered = new BitSet();
 
   /**
@@ -77,7 +79,9 @@ final class TestSelection {
     archive.forEach(
         (goal, test) -> {
           if (!findings.isFault(test.test())
-              && (accessors || targets.get(goal) || !isAccessor(goals.method(goal)))) {
+              && (accessors
+                  || targets.get(goal)
+                  || !isAccessor(goals.method(goal), test.test().sequence()))) {
             cover(goal, test);
           }
         });
@@ -122,6 +126,11 @@ final class TestSelection {
         .toList();
   }
 
+  /** The number of regular tests that were chosen after the time for shrinking. */
+  long unpolished() {
+    return late.stream().filter(chosen::contains).count();
+  }
+
   /** Each trial costs a JVM, so there are only two: the last call alone, with zeros and without. */
   private Evaluation<Candidate> simplerCrash(Evaluation<Candidate> crash) {
     Sequence test = crash.test().sequence();
@@ -154,8 +163,13 @@ final class TestSelection {
         .ifPresentOrElse(this::add, () -> lucky.add(test));
   }
 
-  private static boolean isAccessor(MethodFacts method) {
-    return method.onlyMovesFields() && !method.name().equals("<init>");
+  private boolean isAccessor(MethodFacts method, Sequence test) {
+    Observers observers = new Observers(tools.fitness().catalog());
+    return method.onlyMovesFields()
+        && !method.name().equals("<init>")
+        && test.steps().stream()
+            .map(Step::operation)
+            .noneMatch(it -> it.name().equals(method.name()) && observers.setsUpProduct(it));
   }
 
   /** Empty if a second run does not do the same. */
@@ -190,6 +204,9 @@ final class TestSelection {
 
   private void add(Evaluation<Candidate> test) {
     chosen.add(test);
+    if (budget.exhausted() && !findings.isFault(test.test())) {
+      late.add(test);
+    }
     covered.or(test.covered());
   }
 

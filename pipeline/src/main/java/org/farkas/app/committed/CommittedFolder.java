@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.ContentHash;
@@ -77,18 +78,27 @@ public record CommittedFolder(Path out) {
       # The suites need these, even if the project ignores such names.
       !/generated/
       !/generated/**
-      !/tests/board/*
       !/tests/CMakeLists.txt
       !/tests/Makefile
       !/tests/*.[ch]
       !/tests/*.cpp
       # Made again by each run
       /tests/findings_*
+      /tests/board/
       /tests/board_*/
       /tests/host_*/
       /tests/build/
       /tests/obj/
       """;
+
+  private static final String BOARDS_IN_USE =
+      """
+      # The suites run on a board.
+      !/tests/board/
+      !/tests/board/*
+      """;
+
+  private static final Pattern CROSS_COMPILER = Pattern.compile("-(eabi|eabihf|elf)-|avr-|msp430-");
 
   private static final String IGNORED_FOR_JAVA =
       """
@@ -239,6 +249,9 @@ public record CommittedFolder(Path out) {
       append(ATTRIBUTES.path(), MERGE_DRIVER);
       append(IGNORE, IGNORED);
       append(IGNORE, language == Option.Language.JAVA ? IGNORED_FOR_JAVA : IGNORED_FOR_C);
+      if (compilers.stream().anyMatch(CROSS_COMPILER.asPredicate())) {
+        trackBoards();
+      }
     }
     Settings kept =
         configuration
@@ -266,6 +279,15 @@ public record CommittedFolder(Path out) {
                         Files.isDirectory(path) ? path : path.toAbsolutePath().resolveSibling("")),
                     compilers)),
             false));
+  }
+
+  /** Lets Git see the files for boards, if it ignores them. */
+  public void trackBoards() {
+    if (ProjectFiles.text(out.resolve(IGNORE), StandardCharsets.ISO_8859_1)
+        .lines()
+        .anyMatch("/tests/board/"::equals)) {
+      append(IGNORE, BOARDS_IN_USE);
+    }
   }
 
   /** What to do about the results of an earlier release. Ask before a run writes the folder. */

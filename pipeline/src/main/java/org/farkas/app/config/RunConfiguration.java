@@ -136,7 +136,8 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
             "name a folder, without --function, --all or --class");
       }
     }
-    for (Option<?> option : List.of(Options.ACCEPT_ONLY, Options.PRUNE, Options.ONLY_CHECK)) {
+    for (Option<?> option :
+        List.of(Options.ACCEPT_ONLY, Options.PRUNE, Options.POLISH, Options.ONLY_CHECK)) {
       if (given.has(option)) {
         throw Values.bad(
             (option.equals(Options.ONLY_CHECK) ? "farkas check" : option.flag())

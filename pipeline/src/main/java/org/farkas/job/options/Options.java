@@ -71,9 +71,9 @@ public final class Options {
   public static final Option<Long> BUDGET =
       declare("budget", "TIME", Values::millis, COMMON, new Default("30s"))
           .help(
-              "Search time per function or class. Default: 30s with --function, --all or a single"
-                  + " class; otherwise about 3s per function.",
-              "A project shares out --total-budget. In Java, no class gets more than --budget.");
+              "Search time per function or class (in a project: about 3s).",
+              "The default is 30s with --function, --all or a single class. A project shares out"
+                  + " --total-budget. In Java, no class gets more than --budget.");
   public static final Option<String> FRAMEWORK =
       text("framework", "NAME", COMMON, SAME_RESULTS)
           .help(
@@ -166,6 +166,9 @@ public final class Options {
   public static final Option<Boolean> PRUNE =
       toggle("prune", RUN, PROJECT, SAME_RESULTS)
           .help("Remove the generated tests that add nothing.");
+  public static final Option<Boolean> POLISH =
+      toggle("polish", RUN, COMMAND_LINE, SAME_RESULTS)
+          .help("Shrink, strengthen and name the unedited tests again.");
   public static final Option<Path> REQUIREMENTS =
       declare("requirements", "FILE.csv", Values::path, RUN, PATH, PROJECT, SAME_RESULTS)
           .help("Read the ids and texts of requirements, for the reports.");
@@ -327,7 +330,7 @@ public final class Options {
   public static final Option<String> STRICT_CHECKS =
       text("strict-checks", "on|off", SEARCH, C)
           .help(
-              "Also check callbacks, the order of commands, and constants (C only).",
+              "Also check callbacks, order of commands and constants in C.",
               "On by default, except in an output folder of an earlier release. An explicit"
                   + " --assert-calls decides about calls.");
   public static final Option<String> SEEDS =

@@ -1,8 +1,10 @@
 package org.farkas.job.project;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.TestFlaw;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.report.ModuleReport;
@@ -12,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * What a run may do to the committed suites.
  *
  * @param acceptOnly patterns for the names of tests and functions; they limit {@code accept}
+ * @param polish whether new tests replace the unedited ones, starting from their inputs
  * @param checks whether it is {@code farkas check}, which changes no suite
  * @param omittedOptions the stored ones that the run lacks, which may be why tests fail
  */
@@ -20,20 +23,40 @@ public record SuitePolicy(
     boolean accept,
     List<String> acceptOnly,
     boolean prune,
+    boolean polish,
     boolean checks,
     List<String> omittedOptions) {
-  public static final SuitePolicy KEEP = new SuitePolicy(false, List.of(), false, false, List.of());
+  public static final SuitePolicy KEEP =
+      new SuitePolicy(false, List.of(), false, false, false, List.of());
+
+  private static final String UNPOLISHED =
+      "the time was too short to polish some tests; --polish with a longer budget finishes"
+          + " those that you have not edited";
 
   public static SuitePolicy of(Settings settings, List<String> omittedOptions) {
     List<String> patterns = settings.all(Options.ACCEPT_ONLY);
     return settings.get(Options.ONLY_CHECK)
-        ? new SuitePolicy(false, List.of(), false, true, omittedOptions)
+        ? new SuitePolicy(false, List.of(), false, false, true, omittedOptions)
         : new SuitePolicy(
             settings.get(Options.ACCEPT) && patterns.isEmpty(),
             patterns,
             settings.get(Options.PRUNE),
+            settings.get(Options.POLISH),
             false,
             omittedOptions);
+  }
+
+  /** Whether it works on a suite whose code has not changed. */
+  public boolean revises() {
+    return prune || polish;
+  }
+
+  /** Counts the tests that a run could not polish, and tells the user if there are any. */
+  public static void reportUnpolished(long tests, Consumer<String> notes) {
+    TestFlaw.UNPOLISHED.add(tests);
+    if (tests > 0) {
+      notes.accept(UNPOLISHED);
+    }
   }
 
   /** Whether a generated test may be rewritten or dropped. It may be known by further names. */

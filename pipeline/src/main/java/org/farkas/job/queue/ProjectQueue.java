@@ -148,6 +148,10 @@ public final class ProjectQueue {
     swept(file);
   }
 
+  synchronized int unfinishedFiles() {
+    return unopened.size() + open.size();
+  }
+
   /** About how long it will take to compile the files that are not open yet. */
   public synchronized long unopenedMillis() {
     return shared.pace.expectedMillis(unopened.stream().mapToLong(each -> each.compileMillis).sum())

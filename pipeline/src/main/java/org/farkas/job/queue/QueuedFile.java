@@ -207,6 +207,13 @@ public final class QueuedFile {
     return queue.isLimited() ? OptionalLong.of(queue.shareMillis(this)) : OptionalLong.empty();
   }
 
+  /** The spare time before a deadline, divided equally among the unfinished files. */
+  public long equalShareMillis() {
+    return queue.hasDeadline()
+        ? Math.max(0, spareMillis()) / Math.max(1, queue.unfinishedFiles())
+        : 0;
+  }
+
   /** The part of their expected time that deliveries can have before a deadline, at most 1. */
   public double deliveryRatio() {
     return queue.hasDeadline() ? Math.min(1, account.deliveryRatio()) : 1;

@@ -37,7 +37,7 @@ public record StoredSuite(Path results, Path tests, SuiteBuild build) {
         .toList();
   }
 
-  static Optional<StoredSuite> of(Path out, DeliveredSuite suite) {
+  public static Optional<StoredSuite> of(Path out, DeliveredSuite suite) {
     Path folder = ProjectFiles.real(out);
     Path results = folder.resolve(suite.folder()).normalize();
     return BuildFile.read(results)

@@ -95,6 +95,7 @@ public final class LibrarySearch {
    * @param unseen the functions that change a state which no test sees
    * @param killed the mutants that a test kills, and those that were not wanted
    * @param survivors the other mutants that a scenario reaches
+   * @param unpolished the number of tests that lacked the time to shrink
    */
   public record Result(
       List<LibraryTest> tests,
@@ -103,7 +104,8 @@ public final class LibrarySearch {
       Set<String> builders,
       Set<String> unseen,
       BitSet killed,
-      BitSet survivors) {}
+      BitSet survivors,
+      int unpolished) {}
 
   public static Scenario scenario(
       List<Scenario.Operation> steps, SequencedMap<String, ScenarioValue> objects) {
@@ -132,6 +134,12 @@ public final class LibrarySearch {
               limits.allMillis() * (limits.counted() ? SLOWEST : 1) + MARGIN_MILLIS);
     }
     LibraryProgram.require(run, "its search cannot run");
+    List<JsonNode> lines =
+        run.output()
+            .lines()
+            .map(RecordJson::tree)
+            .sorted(Comparator.comparingInt(it -> it.path("order").asInt()))
+            .toList();
     Result result =
         new Result(
             new ArrayList<>(),
@@ -140,13 +148,9 @@ public final class LibrarySearch {
             new HashSet<>(),
             new HashSet<>(),
             new BitSet(),
-            new BitSet());
-    for (JsonNode line :
-        run.output()
-            .lines()
-            .map(RecordJson::tree)
-            .sorted(Comparator.comparingInt(it -> it.path("order").asInt()))
-            .toList()) {
+            new BitSet(),
+            lines.stream().mapToInt(it -> it.path("unpolished").asInt()).sum());
+    for (JsonNode line : lines) {
       if (line.has("checks")) {
         result.tests.add(EngineOutput.test(api, line));
       } else if (line.has("faults")) {

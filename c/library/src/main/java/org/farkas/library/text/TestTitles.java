@@ -63,6 +63,13 @@ public final class TestTitles {
         .toList();
   }
 
+  /** The tests, each function's plainest successful one before its others. */
+  public static List<LibraryTest> plainestFirst(List<LibraryTest> tests) {
+    return Contrast.plainestFirst(tests.stream().map(TestTitles::example).toList()).stream()
+        .map(tests::get)
+        .toList();
+  }
+
   private static Example example(LibraryTest test) {
     List<String> effects = effects(test);
     List<Circumstance> inputs = new LibraryInputs(test).all();
@@ -153,7 +160,8 @@ public final class TestTitles {
     String observer = test.scenario().operations().get(check.step()).name();
     return "gives %s %s"
         .formatted(
-            new LibraryInputs(test).withoutOwner(observer).replaceFirst("^(.*_)?get_?(?=.)", ""), value);
+            new LibraryInputs(test).withoutOwner(observer).replaceFirst("^(.*_)?get_?(?=.)", ""),
+            value);
   }
 
   /** The expected value, if it is short. */

@@ -78,7 +78,7 @@ int main(void) {
   PRINT("%d tests in %ld ms; %d for mutants in %ld ms; %d restarts\",\"mutants\":\"", test_count, strengthen_start - searched,
       shared->killer_count, now_millis() - strengthen_start, restarts);
   for (int i = 0; i < mutant_count; i++) PRINT("%c", mutants[i].is_killed || mutants[i].is_running ? 'k' : mutants[i].witness ? 's' : '-');
-  PRINT("\",\"made\":[");
+  PRINT("\",\"unpolished\":%d,\"made\":[", shared->unpolished);
   for (int i = 0; i < type_count; i++) PRINT("%s%d", i ? "," : "", types[i].was_made);
   PRINT("],\"builds\":[");
   for (int i = 0; i < operation_count; i++) PRINT("%s%d", i ? "," : "", operations[i].builds);

@@ -283,6 +283,7 @@ static void polish_test(long work) {
   shrink_steps(&scenario);
   for (int at = scenario.count - 1; at >= 0; at--) shrink_arguments(&scenario, at);
   shrink_steps(&scenario);
+  if (!may_shrink()) NEXT(shared->unpolished);
   if (!is_stable(&scenario) && (copy(&scenario, &whole), !is_stable(&scenario))) return;
   int key = key_step(&scenario), has_effect = effects[key].changes_state;
   for (int i = 0; i < object_count; i++) has_effect |= objects[i].id == scenario.steps[key].id && !types[objects[i].type].is_data && *objects[i].variable;

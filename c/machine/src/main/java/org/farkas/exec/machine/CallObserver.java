@@ -23,6 +23,7 @@ import org.farkas.testcase.ObservedCall.Contents;
 final class CallObserver {
 
   private static final int POINTEE_BYTES = 128;
+  private static final int VARIABLE_ARGUMENTS = 6;
 
   /** Longer output is not kept. A pipe holds at least twice as much. */
   private static final int PRINTED_CHARACTERS = 2_000;
@@ -111,6 +112,16 @@ final class CallObserver {
         }
       }
       at += count;
+    }
+    // Only the width of an int is the same on other machines.
+    for (int i = parameters.size();
+        values.size() == i
+            && type.filter(CType.Function::variadic).isPresent()
+            && i < parameters.size() + VARIABLE_ARGUMENTS
+            && at < op.arguments().length
+            && op.argumentTypes()[at].equals(new Type.Int(Integer.SIZE));
+        i++) {
+      values.put(i, registers(snapshots, op, at++, 1, 0));
     }
     calls.add(new ObservedCall(name, values, pointees, x.marks.inSetUp() || inSetUp()));
   }

@@ -105,7 +105,7 @@ final class ModuleStore {
   /** Whether a stored result is about these settings, sources and committed files. */
   boolean holds(ModuleState state, String settings) {
     ProjectOptions options = project.options;
-    return !options.policy().prune()
+    return !options.policy().revises()
         && !(options.force() && hasTeamText())
         && Stream.of(false, options.policy().checks())
             .distinct()

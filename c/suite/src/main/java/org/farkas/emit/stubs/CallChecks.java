@@ -259,6 +259,13 @@ public record CallChecks(
         }
       }
     }
+    for (int i = 0; i < stub.variableInts() && recorded.holds(0); i++) {
+      Contents value = call.values().get(stub.parameterNames().size() + i);
+      if (value != null) {
+        comparisons(value, ValueSpelling.PLAIN, conditions)
+            .value(CType.Int.INT, "%s%s[%d]".formatted(record, recorded.variableMember(), i));
+      }
+    }
   }
 
   private void text(String member, byte[] text, @Nullable List<String> conditions) {

@@ -33,6 +33,7 @@ import org.farkas.testcase.VerifierFunctions;
  * @param readsEnvironment whether it first looks for what a test says of environment variables
  * @param numbers the negative keys of the outputs that some test plans, see {@link StubCall}
  * @param weak whether it overrides a weak function of the source, and calls that if it has no row
+ * @param variableInts how many variable arguments of type {@code int} all calls begin with
  * @param hasRows whether some test plans a call
  */
 public record Stub(
@@ -53,7 +54,8 @@ public record Stub(
     StubSummary summary,
     SortedSet<Integer> numbers,
     boolean hasRows,
-    boolean weak) {
+    boolean weak,
+    int variableInts) {
   /**
    * What calls write through a parameter.
    *

@@ -68,6 +68,9 @@ final class StubRecord {
                 : "char %s[%d];".formatted(name, kept.sizeBytes()));
       }
     }
+    if (stub.variableInts() > 0) {
+      members.add("int %s[%d];".formatted(variableMember(), stub.variableInts()));
+    }
     String end = "} %s[%d];".formatted(stub.arguments(), CALLS);
     String flat = "static struct { " + String.join(" ", members) + " " + end;
     if (flat.length() <= CodeText.WIDTH) {
@@ -102,7 +105,26 @@ final class StubRecord {
         }
       }
     }
+    if (stub.variableInts() > 0) {
+      String list = OwnNames.mark("farkas_more");
+      out.open("{").line("__builtin_va_list " + list + ";").blank();
+      out.line("__builtin_va_start(%s, %s);".formatted(list, stub.parameterNames().getLast()));
+      for (int i = 0; i < stub.variableInts(); i++) {
+        out.line(
+            "%s%s[%d] = __builtin_va_arg(%s, int);".formatted(call, variableMember(), i, list));
+      }
+      out.line("__builtin_va_end(" + list + ");").close("}");
+    }
     out.close("}");
+  }
+
+  /** The array of the first variable arguments. */
+  String variableMember() {
+    String name = "more";
+    while (stub.parameterNames().contains(name)) {
+      name += "_";
+    }
+    return name;
   }
 
   private static void keep(String what, CodeText out, String... arguments) {

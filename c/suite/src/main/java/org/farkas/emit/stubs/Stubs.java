@@ -215,7 +215,25 @@ public final class Stubs {
                 .flatMap(call -> call.outputs().headMap(0).keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new)),
             !rows.isEmpty(),
-            request.compilers().overridden().contains(irName)));
+            request.compilers().overridden().contains(irName),
+            fileLocal ? 0 : variableInts(request, irName, function.type())));
+  }
+
+  private static int variableInts(EmissionRequest request, String irName, CType.Function type) {
+    // va_start needs a last parameter that is not promoted.
+    return type.variadic()
+            && !type.parameters().isEmpty()
+            && type.parameters().getLast().sizeBytes() >= Integer.BYTES
+            && (type.parameters().getLast() instanceof CType.Int
+                || type.parameters().getLast() instanceof CType.Pointer)
+            && request.assertedCalls().strict()
+        ? request.tests().stream()
+            .flatMap(test -> test.callsOf(irName).stream())
+            .filter(call -> !call.values().isEmpty())
+            .mapToInt(call -> Math.max(0, call.values().size() - type.parameters().size()))
+            .min()
+            .orElse(0)
+        : 0;
   }
 
   private static boolean hasEnvironment(EmissionRequest request) {

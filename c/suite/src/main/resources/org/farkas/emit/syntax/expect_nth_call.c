@@ -5,7 +5,7 @@
 \
         farkas_line = __LINE__; \
         if (!(arguments)) { \
-            farkas_call_differs(stub, ": expected call %d with %s", number, \
+            farkas_call_differs(#stub, stub##_calls, ": expected call %d with %s", number, \
                                 FARKAS_TEXT(#arguments)); \
         } \
     } while (0)

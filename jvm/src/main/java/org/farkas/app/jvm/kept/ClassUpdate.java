@@ -72,6 +72,9 @@ public final class ClassUpdate {
                 }
               });
     }
+    if (kept.polishes()) {
+      kept.giveWayTo(found, goals);
+    }
     BitSet gap = kept.gap(goals);
     kept.classes.forEach(it -> choose(it, found, origins, killers, gap));
     Suite suite = tried(found);
@@ -83,7 +86,7 @@ public final class ClassUpdate {
             kept.accepted,
             kept.classes.getFirst().followed.keySet(),
             kept.classes.stream()
-                .filter(_ -> kept.exists())
+                .filter(_ -> kept.exists() && !kept.polishes())
                 .flatMap(
                     each ->
                         added(each).stream()
@@ -118,6 +121,7 @@ public final class ClassUpdate {
       gained.and(gap);
       if (tests.deleted().noneMatch(fresh.stampOf(test.method())::equals)
           && (!kept.exists()
+              || (kept.polishes() && !tests.findings && !isEdited(tests, origin))
               || origin.replaces().isPresent()
               || !gained.isEmpty()
               || killers.contains(test.method())
@@ -157,6 +161,14 @@ public final class ClassUpdate {
                                     .replace("void " + it + "(", "void " + names.get(it) + "(")
                                 : "")
                     .orElse(piece.text())));
+  }
+
+  /** Whether the team has edited the test with these inputs. */
+  private boolean isEdited(TestClass tests, Additions.Origin origin) {
+    String id = SequenceJson.id(kept.json.write(origin.rows()));
+    return tests
+        .entries()
+        .anyMatch(it -> it.id().equals(id) && tests.team.tests().contains(it.name()));
   }
 
   /** A lucky search alone must change no committed file. */

@@ -291,6 +291,24 @@ public final class KeptClass {
     return ran;
   }
 
+  /** Whether a search for all targets is to replace the unedited tests. */
+  public boolean polishes() {
+    return options.policy().polish() && exists() && changes.isEmpty() && isWritten();
+  }
+
+  /** Removes the unedited tests that cover nothing beyond some new ones. */
+  void giveWayTo(Suite found, Goals goals) {
+    TestClass suite = classes.getFirst();
+    BitSet left = (BitSet) goals.targets().clone();
+    found.tests().stream().filter(it -> !it.showsFault()).forEach(it -> left.andNot(it.covered()));
+    staying()
+        .filter(it -> it.path().equals(suite.path) && !it.covered().intersects(left))
+        .map(Suite.Test::method)
+        .filter(it -> !suite.team.tests().contains(it) && !found.tests().isEmpty())
+        .toList()
+        .forEach(suite.removed::add);
+  }
+
   /** Whether the class has committed files. */
   public boolean exists() {
     return !files.files().isEmpty();

@@ -156,7 +156,10 @@ final class TestClass {
     }
     Map<String, String> places = new HashMap<>();
     tests.forEach(
-        each -> each.replaces().or(() -> place(each)).ifPresent(it -> places.put(each.name(), it)));
+        each ->
+            each.replaces()
+                .or(() -> place(each).filter(it -> !removed.contains(it)))
+                .ifPresent(it -> places.put(each.name(), it)));
     SuiteText merged =
         !exists() && added.containsAll(fresh.tests())
             ? fresh

@@ -284,9 +284,14 @@ public final class QueuedSearch implements SearchPasses.Unit {
    */
   public SuiteTimes times(long deliveryMillis) {
     double ratio = file.deliveryRatio();
+    long own = (long) (Math.max(0.2, ratio * ratio) * (double) polishingMillis());
+    // A class with few branches has a small share, however much time is left.
+    long equalShare =
+        Math.min(
+            (long) (POLISHING_SHARE * (double) file.equalShareMillis()),
+            MOST_MILLIS_PER_TEST * MORE_TESTS);
     return file.shareMillis().isPresent()
-        ? SuiteTimes.within(
-            (long) (Math.max(0.2, ratio * ratio) * (double) polishingMillis()), plan.goals().size())
+        ? SuiteTimes.within(Math.max(own, equalShare), plan.goals().size())
         : SuiteTimes.of(plan.budgetMillis(), usedMillis, deliveryMillis);
   }
 

@@ -10,9 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.delivery.Masks;
+import org.farkas.criteria.names.Wording;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.emit.values.InputSpellings;
+import org.farkas.exec.machine.MutantRuns;
+import org.farkas.exec.observe.Observation;
 import org.farkas.model.RunEnd;
 import org.farkas.search.UnknownBytes;
 import org.farkas.source.CType;
@@ -84,8 +87,27 @@ final class CallEffects {
                     .map(it -> it.function().name()));
   }
 
-  boolean succeeds() {
-    String effect = all().getFirst();
+  /** The same, with what only the machine sees of a call that changes no value. */
+  List<String> all(Optional<MutantRuns.Run> seen) {
+    List<String> plain = all();
+    if (!plain.getFirst().equals(NOTHING)) {
+      return plain;
+    }
+    Optional<Observation.End> end = seen.flatMap(MutantRuns.Run::end);
+    Optional<String> printed = seen.flatMap(MutantRuns.Run::printed);
+    if (printed.filter(it -> !it.isEmpty()).isPresent()) {
+      return List.of("prints " + Wording.text(printed.get().strip()));
+    }
+    if (end.filter(it -> !it.freed().isEmpty()).isPresent()) {
+      return List.of("frees memory");
+    }
+    return printed.isPresent()
+            && end.filter(it -> it.allocations() == 0 && it.accesses().registers().isEmpty()).isPresent()
+        ? plain
+        : List.of("runs");
+  }
+
+  boolean succeeds(String effect) {
     return run.end().kind() == RunEnd.Kind.RETURNED
         && !effect.equals(NOTHING)
         && (PLAIN_RESULT.matcher(effect).matches() || !FAILURE.matcher(effect).matches());

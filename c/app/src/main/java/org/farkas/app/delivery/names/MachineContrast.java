@@ -84,7 +84,10 @@ final class MachineContrast implements Contrast.Runs {
         Optional.of(test.inputs())
             .filter(it -> !test.nativeOnly() && it.stop().none())
             .filter(it -> it.objectCount() > 0 || !test.run().stubCalls().isEmpty())
-            .map(it -> new MutantRuns(machine()).original(it, MAX_INSTRUCTIONS, _ -> false))
+            .map(
+                it ->
+                    new MutantRuns(machine())
+                        .original(it, MAX_INSTRUCTIONS, run -> run.returned().isEmpty()))
             .filter(it -> hasEnded(it.run().result()));
     InputVector inputs = original.map(MutantRuns.Original::planned).orElse(test.inputs());
     IntFunction<BitSet> read =
@@ -97,12 +100,14 @@ final class MachineContrast implements Contrast.Runs {
     CallEffects effects = new CallEffects(source, test.inputs(), test.run(), test.unknown());
     List<Circumstance> circumstances = new ArrayList<>(facts.all());
     effects.setUp().map(Circumstance::earlierCall).ifPresent(circumstances::add);
+    List<String> seen =
+        test.clean() ? effects.all(original.map(MutantRuns.Original::run)) : List.of("fails");
     return new Described(
         new Example(
             effects.function(),
-            test.clean() ? effects.all() : List.of("fails"),
+            seen,
             circumstances,
-            test.clean() && effects.succeeds(),
+            effects.succeeds(seen.getFirst()),
             SuiteCost.of(test.inputs())),
         facts,
         original.map(it -> it.run().result()));

@@ -33,6 +33,7 @@ public final class PlannedNames {
   /**
    * The plan with titles, and with names that continue those that it has.
    *
+   * @param reorders whether each function is to start with its plainest successful test
    * @param isTaken whether a committed test has a name
    * @param committed the name that a test has in the committed suite, which it keeps
    */
@@ -41,6 +42,7 @@ public final class PlannedNames {
       Ledger ledger,
       UnitEngine engine,
       List<Candidate> candidates,
+      boolean reorders,
       Predicate<String> isTaken,
       Function<Candidate, Optional<String>> committed) {
     Map<Integer, Candidate> byNumber = new HashMap<>();
@@ -84,7 +86,9 @@ public final class PlannedNames {
                   purpose));
     }
     return new SuitePlan(
-        described,
+        reorders
+            ? Contrast.plainestFirst(examples).stream().map(described::get).toList()
+            : described,
         plan.findings().stream()
             .map(it -> unique(it.replaceAll("\\W", "_"), given, _ -> false))
             .toList(),
@@ -94,7 +98,8 @@ public final class PlannedNames {
   /** The same for tests without a committed suite. */
   public static SuitePlan of(
       SuitePlan plan, Ledger ledger, UnitEngine engine, List<Candidate> candidates) {
-    return of(plan, ledger, engine, candidates, _ -> false, _ -> Optional.empty());
+    return of(
+        plan, ledger, engine, candidates, /* reorders= */ false, _ -> false, _ -> Optional.empty());
   }
 
   private static String unique(String wanted, Set<String> given, Predicate<String> isTaken) {

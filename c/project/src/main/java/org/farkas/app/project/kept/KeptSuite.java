@@ -36,6 +36,9 @@ public final class KeptSuite {
   /** The tests that leave the suite, or are printed again. */
   final Set<String> removed = new HashSet<>();
 
+  /** Those of them that leave only if new tests take their place. */
+  final Set<String> polished = new HashSet<>();
+
   /** Whether the suite is printed as a whole, and not merged. */
   final boolean rewrites;
 
@@ -94,7 +97,18 @@ public final class KeptSuite {
                     && !review.backed.contains(it)
                     && (!review.problems.containsKey(it) || team.recoded().contains(it))
                     && review.hasRun);
-    runs.forEach((name, run) -> names.putIfAbsent(run.inputs(), name));
+    runs.keySet().stream()
+        .filter(it -> polishes() && !team.tests().contains(it))
+        .forEach(polished::add);
+    removed.addAll(polished);
+    runs.entrySet().stream()
+        .filter(it -> !polished.contains(it.getKey()))
+        .forEach(it -> names.putIfAbsent(it.getValue().inputs(), it.getKey()));
+  }
+
+  /** Whether its unedited tests only count as results of a search, which new tests replace. */
+  public boolean polishes() {
+    return options.policy().polish() && changes.isEmpty() && isWritten();
   }
 
   private boolean needsRewriting() {
@@ -189,7 +203,7 @@ public final class KeptSuite {
             .isPresent();
   }
 
-  /** Whether the suite has generated tests of a function. */
+  /** Whether the committed suite has generated tests of a function. */
   public boolean hasTestsOf(String function) {
     return section(function)
         .flatMap(it -> it.entries().stream())

@@ -124,7 +124,8 @@ public final class SuiteUpdate {
   public List<String> notes() {
     List<String> fresh =
         added.values().stream()
-            .filter(it -> kept.exists() && kept.testOf(run(it).inputs()).isEmpty())
+            .filter(
+                it -> kept.exists() && !kept.polishes() && kept.testOf(run(it).inputs()).isEmpty())
             .map(PlannedTest::name)
             .toList();
     return SuiteNotes.of(
@@ -197,14 +198,16 @@ public final class SuiteUpdate {
   /** Empty if nothing is left of the suite. */
   private Optional<Draft> updated(Draft old, Optional<Draft> fresh) {
     Optional<Draft> merged = fresh.flatMap(it -> merged(old, it));
-    if (merged.isPresent() || kept.removed.isEmpty()) {
+    Set<String> dropped = new HashSet<>(kept.removed);
+    dropped.removeAll(kept.polished);
+    if (merged.isPresent() || dropped.isEmpty()) {
       return merged.or(() -> Optional.of(old));
     }
     return Optional.of(
             old.merged(
                 old,
                 new SuiteMerge.Request(
-                    Set.of(), kept.removed, Map.of(), review.team.code(), SuiteMerge.Support.KEEP)))
+                    Set.of(), dropped, Map.of(), review.team.code(), SuiteMerge.Support.KEEP)))
         .filter(it -> !it.text().tests().isEmpty() || review.team.hasText());
   }
 
@@ -258,6 +261,9 @@ public final class SuiteUpdate {
    */
   private Map<String, String> places() {
     Map<String, String> places = new HashMap<>();
+    if (kept.polishes()) {
+      return places;
+    }
     List<String> functions = review.code.functions();
     added.forEach(
         (name, test) -> {

@@ -71,6 +71,20 @@ final class LibraryRecord {
             });
   }
 
+  LibraryRecord copy() {
+    LibraryRecord copy = new LibraryRecord(library, before);
+    sections.forEach(
+        (function, section) -> {
+          SuiteRecord.Section other = copy.section(function);
+          other.entries().clear();
+          other.entries().addAll(section.entries());
+          section
+              .all(SuiteRecord.Fact.DELETED)
+              .forEach(it -> other.add(SuiteRecord.Fact.DELETED, it));
+        });
+    return copy;
+  }
+
   private SuiteRecord.Section section(String function) {
     return sections.computeIfAbsent(
         function, _ -> SuiteRecord.Section.of(Signature.named(function)));

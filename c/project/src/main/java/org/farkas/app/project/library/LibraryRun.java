@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.farkas.app.committed.Ownership;
@@ -37,6 +38,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.job.Suggestions;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.output.OutputFile;
+import org.farkas.job.project.SuitePolicy;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.LibrarySearch;
@@ -55,7 +57,6 @@ final class LibraryRun {
   private final OpenLibrary library;
   private final LibraryContext context;
   private final Optional<StoredLibrary> stored;
-  private final LibraryRecord record;
   private final Ownership team;
   private final LibraryTrial trial;
   private final List<ModuleReport.Change> changes = new ArrayList<>();
@@ -64,6 +65,7 @@ final class LibraryRun {
   /** The tests of this run, by their names. */
   private final Map<String, LibraryTest> added = new HashMap<>();
 
+  private LibraryRecord record;
   private Draft suite;
   private NavigableMap<String, BitSet> slots = new TreeMap<>();
   private String blockingType = "";
@@ -103,21 +105,18 @@ final class LibraryRun {
       if (!dropped.isEmpty()) {
         dropped.removeAll(recordAgain(Set.copyOf(dropped), seeds));
       }
-      record.remove(dropped, false);
-      suite = suite.with(suite.text().without(dropped));
+      remove(dropped);
       Set<String> changed = record.changedFunctions();
       dropped.forEach(it -> record.functionOf(it).ifPresent(changed::add));
-      if (!changed.isEmpty()) {
-        BitSet wanted = seeds.slotsOf(it -> changed.contains(it) || !dropped.isEmpty());
-        SearchRounds.Result left =
-            new SearchRounds(library, seeds, this::open, this::add, added.values())
-                .run(
-                    wanted,
-                    record.scenarios(),
-                    it -> changed.contains(it) && context.options().existing().isEmpty(),
-                    searchMillis.getAsLong());
-        credit.unseen().addAll(left.unseen());
-        blockingType = left.blockingType();
+      if (context.options().policy().polish() && changes.isEmpty() && stored.isPresent()) {
+        polish(seeds, searchMillis.getAsLong(), credit);
+      } else if (!changed.isEmpty()) {
+        search(
+            seeds,
+            it -> changed.contains(it) || !dropped.isEmpty(),
+            changed::contains,
+            searchMillis.getAsLong(),
+            credit);
       }
       write();
     } else {
@@ -164,6 +163,56 @@ final class LibraryRun {
         List.copyOf(slots.keySet()),
         changes,
         blockingType);
+  }
+
+  private void remove(Set<String> tests) {
+    record.remove(tests, false);
+    suite = suite.with(suite.text().without(tests));
+    slots.keySet().removeAll(tests);
+  }
+
+  /** Looks for the open targets of the wanted functions. A changed one also needs a test. */
+  private void search(
+      LibrarySeeds seeds,
+      Predicate<String> wanted,
+      Predicate<String> changed,
+      long millis,
+      LibraryCredit credit)
+      throws IOException {
+    SearchRounds.Result left =
+        new SearchRounds(library, seeds, this::open, this::add, added.values())
+            .run(
+                seeds.slotsOf(wanted),
+                record.scenarios(),
+                changed.and(_ -> context.options().existing().isEmpty()),
+                millis);
+    credit.unseen().addAll(left.unseen());
+    blockingType = left.blockingType();
+  }
+
+  /** Replaces the unedited tests, unless the new ones cover less. */
+  private void polish(LibrarySeeds seeds, long millis, LibraryCredit credit) throws IOException {
+    Draft oldSuite = suite;
+    NavigableMap<String, BitSet> oldSlots = new TreeMap<>(slots);
+    LibraryRecord oldRecord = record;
+    int oldOpen = open(seeds.slotsOf(_ -> true)).cardinality();
+    record = oldRecord.copy();
+    remove(
+        slots.keySet().stream()
+            .filter(it -> !team.tests().contains(it) && record.scenarioOf(it).isPresent())
+            .collect(Collectors.toSet()));
+    search(seeds, _ -> true, _ -> true, millis, credit);
+    if (open(seeds.slotsOf(_ -> true)).cardinality() > oldOpen) {
+      suite = oldSuite;
+      slots = oldSlots;
+      record = oldRecord;
+      added.clear();
+      context
+          .user()
+          .note(
+              "test_%s stays as it is, because its polished tests cover less; try a longer budget"
+                  .formatted(library.unit));
+    }
   }
 
   /** A step whose failure must not cost the suite its credit. */
@@ -302,11 +351,12 @@ final class LibraryRun {
     List<String> order = library.api().operations().stream().map(ApiOperation::name).toList();
     Set<String> scenarios = new HashSet<>();
     List<LibraryTest> useful =
-        found.tests().stream()
-            .map(it -> it.about(it.function()))
-            .filter(it -> it.checksSomething() && scenarios.add(it.scenario().id()))
-            .sorted(Comparator.comparingInt(it -> order.indexOf(it.function())))
-            .toList();
+        TestTitles.plainestFirst(
+            found.tests().stream()
+                .map(it -> it.about(it.function()))
+                .filter(it -> it.checksSomething() && scenarios.add(it.scenario().id()))
+                .sorted(Comparator.comparingInt(it -> order.indexOf(it.function())))
+                .toList());
     List<String> titles = TestTitles.of(useful, it -> taken.contains("test_" + it));
     for (int i = 0; i < useful.size(); i++) {
       if (record.add("test_" + titles.get(i), useful.get(i))) {
@@ -315,6 +365,7 @@ final class LibraryRun {
       }
     }
     faults.addAll(found.faults());
+    SuitePolicy.reportUnpolished(found.unpolished(), context.user()::note);
     if (tests.isEmpty()) {
       return;
     }

@@ -175,6 +175,9 @@ final class FunctionSearch implements SearchPasses.Unit {
     guarded(
         () -> {
           FunctionResult stored = store.restore(time.whole()).checked(steps.admission(), scope);
+          if (module.suite().polishes()) {
+            stored = stored.withStages(EnumSet.of(Stage.RESTORE));
+          }
           adopt(strengthening.restored(stored, store.restoredKills(), policy.prune()));
           searched = isDue(Stage.DELIVERY);
           boolean hadItsPass = fixedMillis().isPresent() && passes() > 0 && !goesOn;
@@ -278,9 +281,11 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   /** Reviews and simplifies the chosen tests, and returns the time that this took. */
   long shrink(long mostMillis) {
-    if (time.isLate()
-        || status != ExitStatus.DECIDED
+    if (status != ExitStatus.DECIDED
         || result.asStrategyResult().inputs().allMatch(simple::contains)) {
+      return 0;
+    } else if (time.isLate()) {
+      reportUnpolished();
       return 0;
     }
     module.status(time, name + ", simplifying");
@@ -308,12 +313,18 @@ final class FunctionSearch implements SearchPasses.Unit {
             budget -> guarded(() -> simplify(budget)));
   }
 
+  private Stream<Candidate> rawTests() {
+    return result.tests().stream()
+        .filter(test -> !simple.contains(test.inputs()) && !module.kept.contains(test.inputs()));
+  }
+
+  private void reportUnpolished() {
+    SuitePolicy.reportUnpolished(rawTests().filter(Candidate::clean).count(), module.user::note);
+  }
+
   private void simplify(Budget budget) {
-    Set<Integer> raw =
-        result.tests().stream()
-            .filter(test -> !simple.contains(test.inputs()) && !module.kept.contains(test.inputs()))
-            .map(Candidate::number)
-            .collect(Collectors.toSet());
+    boolean shortened = budget.remainingMillis() < FunctionSteps.SIMPLIFICATION_MILLIS / 2;
+    Set<Integer> raw = rawTests().map(Candidate::number).collect(Collectors.toSet());
     List<Finding> findings =
         result.findings().stream().filter(each -> !simple.contains(each.inputs())).toList();
     Ledger ledger = choice.credited(result.tests());
@@ -322,6 +333,9 @@ final class FunctionSearch implements SearchPasses.Unit {
         module.engine.simplify(
             task(ledger, options, budget, 1).then(new UnitEngine.Simplification(_ -> raw, budget)),
             StrategyResult.NONE.with(result.tests(), findings, List.of()));
+    if (shortened && budget.over() && !time.whole().cancelled()) {
+      reportUnpolished();
+    }
     adopt(
         withoutDeleted(
             PassMerge.of(

@@ -289,7 +289,8 @@ final class FunctionStore {
             result.tests(),
             result.findings(),
             ledger,
-            module);
+            module,
+            /* forReaders= */ false);
     UnitEngine.Delivery delivery =
         new UnitEngine.Delivery(
             function, options, result.asStrategyResult(), plan, module.layout.out());

@@ -21,11 +21,13 @@ import org.farkas.app.project.kept.SuiteUpdate;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
+import org.farkas.base.TestFlaw;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.exec.stubs.StubFailures;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UnitJob;
 import org.farkas.job.output.OutputFile;
@@ -232,6 +234,13 @@ public final class ModuleRun {
     boolean complete = isComplete();
     Set<InputVector> chosen = inputsInSuite(delivered.get());
     all.forEach(each -> each.store().chosen(chosen));
+    StubFailures failures = module.engine.stubFailures();
+    TestFlaw.UNPLANNED_FAILURE.add(
+        all.stream()
+            .flatMap(each -> each.result().tests().stream())
+            .filter(it -> it.clean() && chosen.contains(it.inputs()))
+            .filter(it -> failures.unplanned(it.inputs(), it.run().stubCalls()) > 0)
+            .count());
     time.forEach(Rank.DELIVERY, all, each -> each.finish(complete));
   }
 

@@ -124,7 +124,8 @@ final class ModuleSuite implements UnitOutcome {
       chosen =
           SuiteSelection.forGap(module, chosen.stream().map(tests::get).toList(), unit.ledger());
     }
-    return SuiteSelection.named(chosen, tests, result.findings(), unit.ledger(), module);
+    return SuiteSelection.named(
+        chosen, tests, result.findings(), unit.ledger(), module, /* forReaders= */ true);
   }
 
   @Override

@@ -216,7 +216,7 @@ public final class OpenModule implements ModuleCode {
           .flatMap(it -> reviewed.runsOf(it).stream())
           .forEach(
               run -> {
-                kept.add(run.inputs());
+                reviewed.testOf(run.inputs()).ifPresent(_ -> kept.add(run.inputs()));
                 settled.addAll(all.preview(run.usable()).newlyCovered());
               });
       settled.addAll(checks ? reviewed.knownOpen() : Set.of());

@@ -77,13 +77,18 @@ final class SuiteSelection {
         ledger.targets().stream().map(Target::function).collect(Collectors.toSet()));
   }
 
-  /** The plan with the tests in the order of their numbers. Committed tests keep their names. */
+  /**
+   * The plan with the tests in the order of their numbers. Committed tests keep their names.
+   *
+   * @param forReaders whether each function starts with its plainest successful test instead
+   */
   static SuitePlan named(
       List<Integer> chosen,
       List<Candidate> tests,
       List<Finding> findings,
       Ledger ledger,
-      OpenModule module) {
+      OpenModule module,
+      boolean forReaders) {
     Set<Target> done = new HashSet<>();
     List<SuitePlan.PlannedTest> planned = new ArrayList<>();
     for (Candidate test :
@@ -108,6 +113,7 @@ final class SuiteSelection {
         ledger,
         module.engine,
         tests,
+        forReaders,
         module.suite()::isTaken,
         test -> module.suite().nameOf(test.inputs()).filter(_ -> test.clean()));
   }
@@ -129,7 +135,9 @@ final class SuiteSelection {
       if (adds || !test.clean() || module.kept.contains(test.inputs())) {
         needed.add(test);
       }
-      if (adds && !module.suite().hasTestsOf(test.inputs().kind().unit())) {
+      if (adds
+          && (module.suite().polishes()
+              || !module.suite().hasTestsOf(test.inputs().kind().unit()))) {
         first.add(test.inputs().kind().unit());
       }
     }

@@ -1,0 +1,43 @@
+package org.farkas.app.project.build;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import org.farkas.app.committed.CommittedFolder;
+import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.app.run.DeliveredSuite;
+import org.farkas.app.run.StoredSuite;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.replay.trial.SuiteBuild;
+import org.jspecify.annotations.NullMarked;
+
+/** The files with which the Makefile builds for boards. Git ignores them until they are used. */
+@NullMarked
+public final class BoardFiles {
+  private BoardFiles() {}
+
+  /** Writes those that a project's output folder lacks, and lets Git see them. */
+  public static void use(Path out) {
+    CommittedFolder committed = new CommittedFolder(out);
+    if (!committed.exists()) {
+      return;
+    }
+    List<SuiteBuild> builds =
+        DeliveredSuite.in(out).stream()
+            .flatMap(it -> StoredSuite.of(out, it).stream())
+            .map(StoredSuite::build)
+            .sorted(Comparator.comparing(SuiteBuild::program))
+            .toList();
+    Makefile.boardFiles(builds)
+        .forEach(
+            (name, text) -> {
+              String path = ProjectLayout.TESTS + "/" + name;
+              if (!Files.exists(out.resolve(path))) {
+                new OutputFolder(out, "", true).store(OutputFile.text(path, text, false));
+              }
+            });
+    committed.trackBoards();
+  }
+}
