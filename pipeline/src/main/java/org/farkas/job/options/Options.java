@@ -65,9 +65,9 @@ public final class Options {
   public static final Option<String> CRITERION =
       text("criterion", "NAMES", COMMON)
           .help(
-              "What to cover; separate several with commas. C and C++: mcdc (default), branch,"
-                  + " statement, condition, mutation and more (farkas help strategies). Java:"
-                  + " branch (default), mcdc, condition, exceptions or mutation.");
+              "What to cover, as a list. C and C++: mcdc (default), branch, condition, mutation and"
+                  + " more (farkas help strategies). Java: branch (default), mcdc, condition,"
+                  + " exceptions or mutation.");
   public static final Option<Long> BUDGET =
       declare("budget", "TIME", Values::millis, COMMON, new Default("30s"))
           .help(
