@@ -84,7 +84,7 @@ public final class Contrast {
       int plainest = plainest(tests, siblings);
       if (tests.get(plainest).succeeds()) {
         int place = order.indexOf(siblings.getFirst());
-        order.add(place, order.remove(order.indexOf(plainest)));
+        order.add(place, order.remove(/* index */ order.indexOf(plainest)));
       }
     }
     return order;

@@ -119,7 +119,7 @@ class TestNamesTest {
   void aLongSubjectLosesItsFirstWords() {
     test(
         "returns HARBOUR_STATUS_CLOSED",
-        new Circumstance(Kind.ANSWER, "", "coastal_harbour_master_find_berth", "0"));
+        new Circumstance(Kind.FAILURE, "", "coastal_harbour_master_find_berth", "0"));
 
     assertThat(names()).containsExactly("returns_HARBOUR_STATUS_CLOSED_when_find_berth_returns_0");
   }

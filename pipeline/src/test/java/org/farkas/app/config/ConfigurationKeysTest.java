@@ -14,6 +14,13 @@ class ConfigurationKeysTest {
     assertThat(names).doesNotHaveDuplicates();
     assertThat(names.stream().filter(name -> !ConfigurationFile.names().contains(name)))
         .containsExactlyInAnyOrder(
-            "accept-only", "config", "function", "all", "class", "resume", "allow-uncontained");
+            "accept-only",
+            "polish",
+            "config",
+            "function",
+            "all",
+            "class",
+            "resume",
+            "allow-uncontained");
   }
 }

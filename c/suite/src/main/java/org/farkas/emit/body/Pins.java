@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 /** Checks each of the {@link PinnedValues} in the first test of a suite that depends on it. */
 @NullMarked
 public final class Pins {
-  private final Map<EmissionTest, List<String>> checks = new IdentityHashMap<>();
+  private final IdentityHashMap<EmissionTest, List<String>> checks = new IdentityHashMap<>();
 
   /** By the name of a variable, the function that gives its initial value. */
   private final SortedMap<String, String> getters = new TreeMap<>();
@@ -40,7 +40,7 @@ public final class Pins {
       List<String> lines = new ArrayList<>();
       wordsOfConditions(request.source(), test)
           .filter(it -> pinned.constants().containsKey(it) && done.add(it))
-          .forEach(it -> lines.add(check(it, pinned.constants().get(it))));
+          .forEach(it -> lines.add(check(it, Objects.requireNonNull(pinned.constants().get(it)))));
       for (InputObject object : test.inputs().layout().objects()) {
         if (object.origin() instanceof InputObject.Global it
             && pinned.initialValues().containsKey(it.irName())

@@ -57,7 +57,8 @@ final class InputFacts {
 
   private record Pointer(InputPointer pointer) implements Place {}
 
-  private record Text(int object, byte[] text) implements Place {}
+  /** The text has a character for each byte. */
+  private record Text(int object, String text) implements Place {}
 
   private record FailingAllocation(int number) implements Place {}
 
@@ -176,7 +177,7 @@ final class InputFacts {
             object.name() + " text",
             own && alone ? "" : subject,
             words),
-        new Text(object.id(), text));
+        new Text(object.id(), new String(text, StandardCharsets.ISO_8859_1)));
   }
 
   private void add(InputObject object, String path, String value, Place place) {
@@ -274,8 +275,12 @@ final class InputFacts {
                       .findFirst())
               .map(target -> it.with(inputs, target))
               .orElse(inputs);
-      case Text(int id, byte[] _) ->
-          withText(id, theirs instanceof Text it ? it.text() : new byte[0]);
+      case Text(int id, String _) ->
+          withText(
+              id,
+              theirs instanceof Text it
+                  ? it.text().getBytes(StandardCharsets.ISO_8859_1)
+                  : new byte[0]);
     };
   }
 
