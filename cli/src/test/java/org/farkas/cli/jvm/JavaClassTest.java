@@ -42,7 +42,7 @@ class JavaClassTest extends JavaFixture {
         .startsWith("ArithmeticException:60")
         .doesNotHaveDuplicates();
     assertThat(tests("com.acme.Account", "Test"))
-        .contains("void depositThrowsIllegalArgumentException", "Account.FraudCheck check = (")
+        .contains("void depositThrowsAmountMustBePositive", "Account.FraudCheck check = (")
         .doesNotContain("ArithmeticException", "reflect", "EEEE");
     assertThat(tests("com.acme.Account", "FindingsTest"))
         .contains("assertThrows(ArithmeticException.class");
