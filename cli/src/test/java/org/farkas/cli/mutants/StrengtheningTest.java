@@ -146,9 +146,9 @@ class StrengtheningTest extends ProjectFixture {
     assertThat(generate(text, "--function=start")).as(said()).isZero();
 
     assertThat(suite("start"))
-        .containsPattern("returns_1_when_power_on_is_not_0")
-        .containsPattern("returns_1_when_set_mode_is_not_0")
-        .doesNotContain("returns_1_when_res_is_0");
+        .containsPattern("returns_1_when_power_on_returns_1")
+        .containsPattern("returns_1_when_set_mode_returns_1")
+        .doesNotContain("when_res_");
   }
 
   @Test
