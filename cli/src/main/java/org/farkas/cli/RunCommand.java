@@ -99,7 +99,7 @@ final class RunCommand extends Subcommand {
                   new RunJob.Hooks(
                       timeoutMillis, java::outcomes, suite -> console.print(RunText.of(suite))));
     }
-    board.ifPresent(_ -> BoardFiles.use(out));
+    board.ifPresent(_ -> BoardFiles.restore(out));
     console.print("\n" + RunText.summary(run));
     boolean contradicted = board.isPresent() && !noCoverage && measure(out, board.get(), run);
     ExitStatus status = run.passed() && !contradicted ? ExitStatus.DECIDED : ExitStatus.OPEN;

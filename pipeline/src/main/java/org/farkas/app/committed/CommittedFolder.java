@@ -282,7 +282,7 @@ public record CommittedFolder(Path out) {
   }
 
   /** Lets Git see the files for boards, if it ignores them. */
-  public void trackBoards() {
+  private void trackBoards() {
     if (ProjectFiles.text(out.resolve(IGNORE), StandardCharsets.ISO_8859_1)
         .lines()
         .anyMatch("/tests/board/"::equals)) {

@@ -119,7 +119,8 @@ final class InputFacts {
   private void add(InputObject object, BitSet read) {
     boolean passed =
         object.origin() instanceof InputObject.Parameter
-            || object.origin() instanceof InputObject.StubResult;
+            || object.origin() instanceof InputObject.StubResult
+            || (object.origin() instanceof InputObject.StubOutput it && it.parameter() >= 0);
     if (object.holdsInput()) {
       addText(object, "input", inputs.characters(object.id()));
       return;

@@ -13,15 +13,14 @@ import org.farkas.job.output.OutputFolder;
 import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
-/** The files with which the Makefile builds for boards. Git ignores them until they are used. */
+/** The files with which the Makefile builds for boards. Git ignores them in suites for a host. */
 @NullMarked
 public final class BoardFiles {
   private BoardFiles() {}
 
-  /** Writes those that a project's output folder lacks, and lets Git see them. */
-  public static void use(Path out) {
-    CommittedFolder committed = new CommittedFolder(out);
-    if (!committed.exists()) {
+  /** Writes those that a project's output folder lacks. */
+  public static void restore(Path out) {
+    if (!new CommittedFolder(out).exists()) {
       return;
     }
     List<SuiteBuild> builds =
@@ -38,6 +37,5 @@ public final class BoardFiles {
                 new OutputFolder(out, "", true).store(OutputFile.text(path, text, false));
               }
             });
-    committed.trackBoards();
   }
 }
