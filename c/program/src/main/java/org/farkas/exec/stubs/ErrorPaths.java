@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -82,9 +83,9 @@ public final class ErrorPaths {
       int next;
       switch (block.terminator()) {
         case Terminator.Jump it -> next = it.target();
-        case Terminator.Branch it when valueOf(it.condition()) instanceof Long condition -> {
+        case Terminator.Branch it when isKnown(it.condition()) -> {
           hasBranched = true;
-          next = condition != 0 ? it.whenTrue() : it.whenFalse();
+          next = number(it.condition()) != 0 ? it.whenTrue() : it.whenFalse();
         }
         case Terminator.Return it when hasBranched -> {
           // A true bool is no negative number.
@@ -105,21 +106,19 @@ public final class ErrorPaths {
 
   private void evaluate(Instruction instruction) {
     switch (instruction) {
-      case Instruction.Compare it
-          when valueOf(it.left()) instanceof Long left
-              && valueOf(it.right()) instanceof Long right ->
-          set(it.result(), holds(it.predicate(), left, right) ? 1L : 0L);
-      case Instruction.Convert it when valueOf(it.operand()) instanceof Long operand ->
+      case Instruction.Compare it when isKnown(it.left()) && isKnown(it.right()) ->
+          set(it.result(), holds(it.predicate(), number(it.left()), number(it.right())) ? 1L : 0L);
+      case Instruction.Convert it when isKnown(it.operand()) ->
           set(
               it.result(),
               it.conversion() == Instruction.Conversion.ZERO_EXTEND
-                  ? operand & (-1L >>> (Long.SIZE - bits(it.operand().type())))
-                  : operand);
+                  ? number(it.operand()) & (-1L >>> (Long.SIZE - bits(it.operand().type())))
+                  : number(it.operand()));
       case Instruction.Binary it
           when it.operator() == Instruction.BinaryOperator.XOR
-              && valueOf(it.left()) instanceof Long left
-              && valueOf(it.right()) instanceof Long right ->
-          set(it.result(), left ^ right);
+              && isKnown(it.left())
+              && isKnown(it.right()) ->
+          set(it.result(), number(it.left()) ^ number(it.right()));
       default -> {}
     }
   }
@@ -145,6 +144,14 @@ public final class ErrorPaths {
     } else {
       known.put(register, fitted(value, register.type()));
     }
+  }
+
+  private boolean isKnown(Value value) {
+    return valueOf(value) != null;
+  }
+
+  private long number(Value value) {
+    return Objects.requireNonNull(valueOf(value));
   }
 
   private @Nullable Long valueOf(@Nullable Value value) {
