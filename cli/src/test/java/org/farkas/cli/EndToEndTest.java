@@ -133,7 +133,7 @@ class EndToEndTest extends CommandLineFixture {
     Path results = folder.resolve("out");
     farkas("generate", file.toString(), "--all", "--out", results.toString(), "--budget", "10s");
     assertThat(Files.readString(results.resolve("broken/tests/findings_broken.c")))
-        .containsPattern("\\{\"broken fails when .*parts == 4, then: null pointer dereference \\(");
+        .containsPattern("\\{\"broken fails for 4, then: null pointer dereference \\(");
     JsonNode required =
         new ObjectMapper()
             .readTree(results.resolve("ahead/result.json").toFile())

@@ -90,7 +90,7 @@ class CppLinkingTest extends ProjectFixture {
     assertThat(said()).doesNotContain("mismatch");
     assertThat(project().at("/targets/infeasible").asInt()).isOne();
     assertThat(text("farkas-out/tests/test_a.cpp"))
-        .containsPattern("area_is_151\\(\\) \\{ CASE_OF_fits_\\w+\\(0, 12, 0\\)")
+        .containsPattern("returns_0_for_12\\(\\) \\{ CASE_OF_fits_\\w+\\(0, 12, 0\\)")
         .contains("EXPECT_EQ(fits(ARGUMENT), EXPECTED)", "port_read(", "-x c ../../clamp.c")
         .doesNotContain("Box::area", " sense() {");
     moveCheckout();

@@ -67,7 +67,7 @@ class CppHistoryTest extends ProjectFixture {
             "for (int i = 0; i < 40; ++i) { object.add(static_cast<short>(i)); }",
             "Lock object{}; object.key('o'); object.key('p'); object.key('e'); object.key('n');"
                 + " object.key('7'); EXPECT_TRUE(object.turn());")
-        .doesNotContain("_runs");
+        .doesNotContainPattern("_runs\\w* ?[=;<]");
     assertThat(project().at("/findings").toString())
         .contains("(calls: Meter object{}; object.note() 6 times; object.mean())");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
