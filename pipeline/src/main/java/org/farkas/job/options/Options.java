@@ -71,8 +71,8 @@ public final class Options {
   public static final Option<Long> BUDGET =
       declare("budget", "TIME", Values::millis, COMMON, new Default("30s"))
           .help(
-              "Search time per function or class (in a project: about 3s).",
-              "The default is 30s with --function, --all or a single class. A project shares out"
+              "Search time: 3s per function in a project, 30s with --function.",
+              "--all and a single class also get 30s. A project shares out"
                   + " --total-budget. In Java, no class gets more than --budget.");
   public static final Option<String> FRAMEWORK =
       text("framework", "NAME", COMMON, SAME_RESULTS)

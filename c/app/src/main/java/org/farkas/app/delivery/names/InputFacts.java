@@ -246,6 +246,7 @@ final class InputFacts {
   private String subject(String path) {
     return label(inputs, path)
         .replaceAll("\\{\\d+}|.*(\\.|->)|\\*|\\w*_(new|call)\\d_|\\(\\)(#\\d+)?", "")
+        .replaceFirst("^volatile ", "")
         .replaceFirst("^argument \\d+ of (\\w+)(#\\d+)?", "$1 output");
   }
 
