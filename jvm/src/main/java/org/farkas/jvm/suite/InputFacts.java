@@ -1,6 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.criteria.names.Wording;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.criteria.names.Circumstance;
 import org.farkas.criteria.names.Circumstance.Kind;
+import org.farkas.criteria.names.Wording;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.names.NamedConstants;

@@ -102,7 +102,8 @@ final class CallEffects {
       return List.of("frees memory");
     }
     return printed.isPresent()
-            && end.filter(it -> it.allocations() == 0 && it.accesses().registers().isEmpty()).isPresent()
+            && end.filter(it -> it.allocations() == 0 && it.accesses().registers().isEmpty())
+                .isPresent()
         ? plain
         : List.of("runs");
   }
