@@ -504,7 +504,7 @@ class JavaAssertionsTest extends JavaFixture {
         .containsOnlyOnce("new Gate()")
         .doesNotContain("RETRIES", "NullNote");
     assertThat(tests("Gate", "FindingsTest"))
-        .contains("void mainThrowsArrayIndexOutOfBoundsException");
+        .contains("void mainThrowsArrayIndexOutOfBoundsExceptionForEmptyArgs()");
   }
 
   @Test
