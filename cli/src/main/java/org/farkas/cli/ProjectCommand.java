@@ -133,6 +133,9 @@ record ProjectCommand(Session session, CRunOptions options) {
       if (outcome.status() != ExitStatus.RESOURCES) {
         committed.afterRun(
             outcome, options.path(), configuration, flags, Option.Language.C, files.compilers());
+        if (project.writesSuites() && files.isCrossCompiled()) {
+          committed.trackBoards();
+        }
       }
     }
     console.print(

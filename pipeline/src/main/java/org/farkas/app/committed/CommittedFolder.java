@@ -98,8 +98,6 @@ public record CommittedFolder(Path out) {
       !/tests/board/*
       """;
 
-  private static final Pattern CROSS_COMPILER = Pattern.compile("-(eabi|eabihf|elf)-|avr-|msp430-");
-
   private static final String IGNORED_FOR_JAVA =
       """
       # Java
@@ -249,9 +247,6 @@ public record CommittedFolder(Path out) {
       append(ATTRIBUTES.path(), MERGE_DRIVER);
       append(IGNORE, IGNORED);
       append(IGNORE, language == Option.Language.JAVA ? IGNORED_FOR_JAVA : IGNORED_FOR_C);
-      if (compilers.stream().anyMatch(CROSS_COMPILER.asPredicate())) {
-        trackBoards();
-      }
     }
     Settings kept =
         configuration
@@ -282,7 +277,7 @@ public record CommittedFolder(Path out) {
   }
 
   /** Lets Git see the files for boards, if it ignores them. */
-  private void trackBoards() {
+  public void trackBoards() {
     if (ProjectFiles.text(out.resolve(IGNORE), StandardCharsets.ISO_8859_1)
         .lines()
         .anyMatch("/tests/board/"::equals)) {

@@ -1,5 +1,6 @@
 package org.farkas.app.project;
 
+import org.farkas.frontend.clang.driver.CrossTarget;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -126,6 +127,11 @@ final class CModule implements Project.Source {
         project.measured.flatMap(it -> it.of(source.file(), source.name()));
     report.ifPresent(_ -> scope = new ModuleScope(List.of(file()), Map.of(), List.of()));
     return report.map(it -> ModuleStore.done(it, ExitStatus.DECIDED));
+  }
+
+  /** Only a file with a suite counts, because its flags can be read. */
+  boolean isCrossCompiled() {
+    return !store.build().isEmpty() && CrossTarget.of(source.flags()).isPresent();
   }
 
   List<String> obstructingStubs() {

@@ -441,6 +441,11 @@ public final class CProject implements Project, AutoCloseable {
         .toList();
   }
 
+  /** Whether the build compiles a file for another processor. */
+  public boolean isCrossCompiled() {
+    return modules.stream().anyMatch(CModule::isCrossCompiled);
+  }
+
   List<CModule> chosen() {
     return modules;
   }
