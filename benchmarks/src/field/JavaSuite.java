@@ -99,6 +99,27 @@ public record JavaSuite(
   }
 
   /**
+   * Runs the tests that {@link #test} has compiled, with other classes in place of the subject's.
+   *
+   * @param names a pattern for the names of the test classes
+   */
+  public boolean passesWith(Path classes, String names, Duration limit) throws IOException {
+    Path own = Files.createTempDirectory(folder, "changed");
+    Command.run(folder, limit, List.of("cp", "-R", classes + "/.", own.toString())).require("cp");
+    String classPath =
+        joined(
+            Stream.concat(Stream.of(tools.junit(), testClasses(), own), libraries.stream())
+                .toList());
+    return run(
+            "java",
+            limit,
+            testJvmOptions(),
+            List.of("-cp", classPath, "org.junit.platform.console.ConsoleLauncher", "execute"),
+            List.of("--details=summary", "-n", names, "--scan-classpath", testClasses().toString()))
+        .passed();
+  }
+
+  /**
    * Runs PIT's default mutators against the suites that {@link #test} has compiled, without the
    * findings tests. Before that call, it only counts the mutants.
    *

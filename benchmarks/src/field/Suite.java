@@ -24,7 +24,7 @@ public record Suite(Path file) {
   /** Counters are kept in the profile's file, so that a test may end its process in any way. */
   public static final Map<String, String> PROFILE = Map.of("LLVM_PROFILE_FILE", "%p%c.profraw");
 
-  private static final Map<String, String> ORIGINAL = Map.of(MutantSchema.VARIABLE, "0");
+  private static final Map<String, String> ORIGINAL = Map.of(MutatedFiles.VARIABLE, "0");
 
   /** A program, with the outcome of its run, or that of its build if the build failed. */
   private record Trial(Path program, Command outcome) {
@@ -75,21 +75,32 @@ public record Suite(Path file) {
 
   /** Returns the program that holds the mutants; nothing if it fails without a mutant. */
   public Optional<Path> programWith(MutantSchema schema) throws IOException {
-    List<String> settings = clang(schema.compileFlags());
-    settings.add("LDFLAGS=" + quoted(schema.switchObject().toString()));
-    return buildAndRun("mutants", settings, ORIGINAL).ifPassed();
+    return buildAndRun("mutants", settingsFor(schema.copies), ORIGINAL).ifPassed();
+  }
+
+  /** Returns the arguments of make for programs that hold mutants. */
+  static List<String> settingsFor(MutatedFiles copies) throws IOException {
+    List<String> settings = clang(copies.compileFlags());
+    settings.add("LDFLAGS=" + quoted(copies.switchObject().toString()));
+    return settings;
   }
 
   /** Returns the mutants with which a program of {@link #programWith} still passes. */
   public static List<Mutant> survivors(Path program, MutantSchema schema, List<Mutant> mutants)
       throws IOException {
-    double seconds = run(program, LIMIT, ORIGINAL).seconds();
-    Duration limit = Duration.ofMillis((long) (1500 + 5000 * seconds));
-    List<Mutant> survivors = new ArrayList<>();
-    for (Mutant mutant : mutants) {
-      String number = Integer.toString(schema.mutants().indexOf(mutant) + 1);
-      if (run(program, limit, Map.of(MutantSchema.VARIABLE, number)).passed()) {
-        survivors.add(mutant);
+    List<Integer> numbers = mutants.stream().map(it -> schema.mutants().indexOf(it) + 1).toList();
+    return survivors(program, numbers).stream().map(it -> schema.mutants().get(it - 1)).toList();
+  }
+
+  /** The same by the numbers of the mutants. A program that fails without a mutant kills none. */
+  static List<Integer> survivors(Path program, List<Integer> numbers) throws IOException {
+    Command original = run(program, LIMIT, ORIGINAL);
+    Duration limit = Duration.ofMillis((long) (1500 + 5000 * original.seconds()));
+    List<Integer> survivors = new ArrayList<>();
+    for (int number : numbers) {
+      if (!original.passed()
+          || run(program, limit, Map.of(MutatedFiles.VARIABLE, "" + number)).passed()) {
+        survivors.add(number);
       }
     }
     return survivors;

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jacoco.core.tools.ExecFileLoader;
 import org.jspecify.annotations.NullMarked;
 
@@ -42,6 +43,7 @@ final class JavaSuites {
   private final List<Path> classPath;
   private final Path scratch;
   private final ExecFileLoader probes = new ExecFileLoader();
+  private final List<JavaSuite> passing = new ArrayList<>();
   private final List<String> remarks = new ArrayList<>();
 
   private JavaSuites(JavaSources sources, JavaTools tools, Path scratch) throws IOException {
@@ -53,6 +55,38 @@ final class JavaSuites {
 
   static SuiteCoverage check(JavaSources sources, JavaTools tools, Path out, Path scratch)
       throws IOException {
+    JavaSuites run = new JavaSuites(sources, tools, scratch);
+    int suites = run.testAll(out);
+    return new SuiteCoverage(
+        sources.classes().branches(run.probes.getExecutionDataStore()),
+        new Share(suites - run.remarks.size(), suites),
+        run.remarks);
+  }
+
+  /** Of a sample of covered public methods, those whose plain return fails a suite. */
+  static Share plainReturns(JavaSources sources, JavaTools tools, Path out, Path scratch, int count)
+      throws IOException {
+    JavaSuites run = new JavaSuites(sources, tools, scratch);
+    run.testAll(out);
+    return JavaPlainReturns.caught(
+        sources, run.probes.getExecutionDataStore(), count, scratch, run::passWith);
+  }
+
+  /** The suite of the changed class runs first, because it mostly decides. */
+  private boolean passWith(Path classes, String changedClass) throws IOException {
+    String own = Pattern.quote(changedClass.replaceFirst("\\$.*", "")) + "\\w*Test.*";
+    for (String names : List.of(own, ".*Test.*")) {
+      for (JavaSuite suite : passing) {
+        if (!suite.passesWith(classes, names, STEP_LIMIT)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** Returns the number of suites. */
+  private int testAll(Path out) throws IOException {
     List<Delivered> suites = new ArrayList<>();
     for (String name : sources.classes().topLevelNames()) {
       List<Path> files = JavaSuite.sources(out, name);
@@ -60,14 +94,10 @@ final class JavaSuites {
         suites.add(new Delivered(name, files));
       }
     }
-    JavaSuites run = new JavaSuites(sources, tools, scratch);
     if (!suites.isEmpty()) {
-      run.test(suites);
+      test(suites);
     }
-    return new SuiteCoverage(
-        sources.classes().branches(run.probes.getExecutionDataStore()),
-        new Share(suites.size() - run.remarks.size(), suites.size()),
-        run.remarks);
+    return suites.size();
   }
 
   /** PIT's mutants of the sampled files that their own suites kill. */
@@ -103,6 +133,7 @@ final class JavaSuites {
     Optional<String> failure = suite.test(files, STEP_LIMIT).failure();
     if (failure.isEmpty()) {
       probes.load(suite.probes().toFile());
+      passing.add(suite);
     } else if (group.size() == 1) {
       remarks.add(group.getFirst().className() + ": " + failure.get());
     } else {

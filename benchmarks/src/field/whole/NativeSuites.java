@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import field.Command;
 import field.LlvmCoverage;
 import field.NativeResults;
+import field.PlainReturns;
 import field.Share;
 import field.Suite;
 import java.io.IOException;
@@ -31,8 +32,28 @@ final class NativeSuites {
 
   private NativeSuites() {}
 
-  static SuiteCoverage check(
-      NativeSources sources, Path clone, Path out, List<NativeMutants> mutants) throws IOException {
+  /** Gets each suite that counts, with its coverage. */
+  interface Listener {
+    void counted(Suite suite, LlvmCoverage coverage) throws IOException;
+  }
+
+  /** Of a sample of covered public functions, those whose plain return fails a suite. */
+  static Share plainReturns(NativeSources sources, boolean cpp, Path clone, Path scratch, int count)
+      throws IOException {
+    Path out = clone.resolve("farkas-out");
+    PlainReturns returns = new PlainReturns(clone, sources.files(), cpp);
+    check(sources, clone, out, (suite, coverage) -> returns.add(suite.programName(), coverage));
+    return returns.caught(
+        count,
+        scratch,
+        (programs, settings) -> {
+          Command.run(out, RUN_LIMIT, List.of("rm", "-rf", "tests-returns")).require("rm");
+          return build(out, "returns", programs, settings);
+        });
+  }
+
+  static SuiteCoverage check(NativeSources sources, Path clone, Path out, Listener listener)
+      throws IOException {
     List<Suite> suites = suites(clone, out);
     List<String> programs = suites.stream().map(Suite::programName).toList();
     List<String> remarks = new ArrayList<>();
@@ -49,9 +70,7 @@ final class NativeSuites {
         if (name.matches(".*_library\\d*")) {
           ofLibraries = covered(outcomes, sources); // they come first
         }
-        for (NativeMutants each : mutants) {
-          each.test(suites.get(programs.indexOf(name)), coverage);
-        }
+        listener.counted(suites.get(programs.indexOf(name)), coverage);
       } else {
         remarks.add(name + " fails only in the build for llvm-cov");
       }

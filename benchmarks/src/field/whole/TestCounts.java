@@ -1,5 +1,6 @@
 package field.whole;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -29,14 +31,16 @@ final class TestCounts {
   private static final String HIDDEN = "names with a hidden word";
   private static final String NUMBERED = "names with a counter";
   private static final String UNPLANNED = "unplanned stub failures";
+  private static final String IMPOSSIBLE = "impossible values";
   private static final String ZEROS = "only zeros checked";
   private static final String LONG = "over 25 lines";
   private static final String UNPOLISHED = "not polished";
   private static final List<String> COLUMNS =
-      List.of(TESTS, HIDDEN, NUMBERED, UNPLANNED, ZEROS, LONG, UNPOLISHED);
+      List.of(TESTS, HIDDEN, NUMBERED, UNPLANNED, IMPOSSIBLE, ZEROS, LONG, UNPOLISHED);
 
   private static final int MOST_LINES = 25;
   private static final Pattern WORD = Pattern.compile("[A-Z]+(?![a-z])|[A-Z]?[a-z]+");
+  private static final Pattern HEXADECIMAL = Pattern.compile("0x[\\da-f]+");
   private static final Pattern SUITE = Pattern.compile("test_.*\\.(c|cpp)|.*Test\\.java");
   private static final Pattern CHECK =
       Pattern.compile("expect_.*|(EXPECT|ASSERT)_.*|assert.*|verify.*");
@@ -56,7 +60,8 @@ final class TestCounts {
               quote apostrophe open close paren bracket brace less greater than equals percent
               dollar hash at ampersand bar question exclamation mark underscore nul tilde caret
               backtick differs most least assign divide add subtract increment decrement insert
-              extract index call operator
+              extract index call operator bytes pointer point times does throw value element entry
+              zero keeps updates stores creates instance default itself agrees contents
               """)
           .collect(Collectors.toSet());
 
@@ -82,18 +87,29 @@ final class TestCounts {
     Map<String, Long> counts = new TreeMap<>();
     for (Path file : files) {
       String name = file.getFileName().toString();
-      if (file.startsWith(out) && SUITE.matcher(name).matches() && !name.contains("Findings")) {
+      // The checks of the suites have copied the tests folder.
+      boolean delivered =
+          file.startsWith(out.resolve("tests")) || (file.startsWith(out) && name.endsWith(".java"));
+      if (delivered && SUITE.matcher(name).matches() && !name.contains("Findings")) {
         SuiteText suite = new SuiteText(Map.of(name, text(file)));
         suite.tests().stream()
             .flatMap(test -> columnsOf(suite, test, declared))
             .forEach(it -> counts.merge(it, 1L, Long::sum));
       }
     }
-    Map.of(UNPLANNED, TestFlaw.UNPLANNED_FAILURE, UNPOLISHED, TestFlaw.UNPOLISHED)
+    Stream.of(TESTS, HIDDEN, NUMBERED, ZEROS, LONG).forEach(it -> counts.putIfAbsent(it, 0L));
+    // A run that was cut, or that an earlier release made, has no such figures.
+    JsonNode flaws = RecordJson.tree(costs).path("flawedTests");
+    Map.of(
+            UNPLANNED,
+            TestFlaw.UNPLANNED_FAILURE,
+            IMPOSSIBLE,
+            TestFlaw.IMPOSSIBLE_VALUE,
+            UNPOLISHED,
+            TestFlaw.UNPOLISHED)
         .forEach(
             (column, flaw) ->
-                counts.put(
-                    column, RecordJson.tree(costs).path("flawedTests").path(flaw.name()).asLong()));
+                flaws.optional(flaw.name()).ifPresent(it -> counts.put(column, it.asLong())));
     return counts;
   }
 
@@ -121,7 +137,7 @@ final class TestCounts {
             TESTS,
             true,
             HIDDEN,
-            words(test)
+            words(HEXADECIMAL.matcher(test).replaceAll(""))
                 .anyMatch(
                     it ->
                         !VOCABULARY.contains(it)
@@ -175,7 +191,7 @@ final class TestCounts {
     runs.forEach(
         (name, run) ->
             Stream.ofNullable(run.tests())
-                .map(counts -> COLUMNS.stream().map(it -> counts.getOrDefault(it, 0L).toString()))
+                .map(counts -> COLUMNS.stream().map(it -> Objects.toString(counts.get(it), "")))
                 .map(cells -> cells.collect(Collectors.joining(" | ")))
                 .forEach(row -> out.println("| " + name + " | " + row + " |")));
   }

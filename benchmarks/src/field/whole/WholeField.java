@@ -63,6 +63,9 @@ public final class WholeField implements Callable<Integer> {
   @Option(names = "--mutants", description = "also run the suites on the mutants of three files")
   boolean mutants;
 
+  @Option(names = "--plain-returns", description = "also empty so many covered public functions")
+  int plainReturns;
+
   @Option(names = "--seconds", description = "the --total-budget; default: 180, or 60 with --quick")
   @Nullable Integer seconds;
 
@@ -87,8 +90,10 @@ public final class WholeField implements Callable<Integer> {
     if (budgetSeconds < 1 || cut < 1) {
       throw new IOException("--seconds and --cut must be at least 1");
     }
-    if (quick && mutants) {
-      throw new IOException("--mutants needs the reference build; leave out --quick");
+    if (quick && (mutants || plainReturns > 0)) {
+      throw new IOException(
+          (mutants ? "--mutants" : "--plain-returns")
+              + " needs the reference build; leave out --quick");
     }
     List<CodeBase> bases = selected();
     if (count) {
@@ -118,12 +123,20 @@ public final class WholeField implements Callable<Integer> {
     return bases;
   }
 
+  private boolean lacksMutants(WholeResult result) {
+    return mutants && result.mutants() == null;
+  }
+
+  private boolean lacksPlainReturns(WholeResult result) {
+    return plainReturns > 0 && result.plainReturns() == null;
+  }
+
   private void measureMissing(List<CodeBase> bases, RunStore store) throws IOException {
     Instant lastStart =
         Instant.now().plus(Duration.ofMinutes(minutes).minus(store.limit()).minus(CHECK_TIME));
     List<CodeBase> missing = new ArrayList<>();
     for (CodeBase base : bases) {
-      if (store.read(base).filter(it -> !mutants || it.mutants() != null).isEmpty()) {
+      if (store.read(base).filter(it -> !lacksMutants(it) && !lacksPlainReturns(it)).isEmpty()) {
         base.workingCopy(folder);
         missing.add(base);
       }
@@ -138,8 +151,12 @@ public final class WholeField implements Callable<Integer> {
       if (store.read(base).isEmpty()) {
         run.measure(base, base.workingCopy(folder));
       }
-      if (mutants) {
+      WholeResult stored = store.read(base).orElseThrow();
+      if (lacksMutants(stored)) {
         run.addMutants(base, base.workingCopy(folder));
+      }
+      if (lacksPlainReturns(stored)) {
+        run.addPlainReturns(base, base.workingCopy(folder), plainReturns);
       }
       if (Instant.now().isAfter(lastStart)) {
         return;

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param seconds the wall time of Farkas
  * @param tests the columns of {@link TestCounts}
  * @param mutants the killed ones of a {@link MutantSample}
+ * @param plainReturns of a sample of public functions, those whose plain return fails a suite
  */
 @NullMarked
 record WholeResult(
@@ -27,7 +28,8 @@ record WholeResult(
     @Nullable JavaEffort java,
     @Nullable RunAccount account,
     @Nullable Map<String, Long> tests,
-    @Nullable Share mutants) {
+    @Nullable Share mutants,
+    @Nullable Share plainReturns) {
 
   String exitCode() {
     return status == Command.TIMED_OUT ? "cut" : Integer.toString(status);
@@ -35,6 +37,11 @@ record WholeResult(
 
   WholeResult withMutants(Share killed) {
     return new WholeResult(
-        commit, sources, status, seconds, coverage, java, account, tests, killed);
+        commit, sources, status, seconds, coverage, java, account, tests, killed, plainReturns);
+  }
+
+  WholeResult withPlainReturns(Share caught) {
+    return new WholeResult(
+        commit, sources, status, seconds, coverage, java, account, tests, mutants, caught);
   }
 }

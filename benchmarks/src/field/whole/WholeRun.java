@@ -67,7 +67,23 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
                 : null,
             RunAccount.of(clone.resolve("farkas-out"), run, costs, coverage.remarks()),
             TestCounts.of(clone, costs),
+            null,
             null));
+  }
+
+  /** Empties a sample of the public functions that a stored run covers, and adds the figure. */
+  void addPlainReturns(CodeBase base, Path project, int count) throws IOException {
+    Path folder = store.folder().resolve(base.repository());
+    Path clone = folder.resolve(project.getFileName());
+    Share caught =
+        switch (MainSources.of(base, project)) {
+          case JavaSources each ->
+              JavaSuites.plainReturns(
+                  each, JavaTools.fetch(checkout), clone.resolve("farkas-out"), folder, count);
+          case NativeSources each ->
+              NativeSuites.plainReturns(each, base.language().equals("cpp"), clone, folder, count);
+        };
+    store.write(base, store.read(base).orElseThrow().withPlainReturns(caught));
   }
 
   /** Runs the suites of a stored run on a sample of mutants, and adds the figure to its result. */
@@ -81,7 +97,15 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
               JavaSuites.killed(each, base.sources(), JavaTools.fetch(checkout), out, folder);
           case NativeSources each -> {
             List<NativeMutants> mutants = NativeMutants.sample(each, project, clone, folder);
-            NativeSuites.check(each, clone, out, mutants);
+            NativeSuites.check(
+                each,
+                clone,
+                out,
+                (suite, coverage) -> {
+                  for (NativeMutants ofFile : mutants) {
+                    ofFile.test(suite, coverage);
+                  }
+                });
             yield mutants.stream().map(NativeMutants::killed).reduce(Share.NONE, Share::plus);
           }
         };
@@ -91,7 +115,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
   private SuiteCoverage check(MainSources sources, Path clone, Path folder) throws IOException {
     Path out = clone.resolve("farkas-out");
     return switch (sources) {
-      case NativeSources each -> NativeSuites.check(each, clone, out, List.of());
+      case NativeSources each -> NativeSuites.check(each, clone, out, (_, _) -> {});
       case JavaSources each -> JavaSuites.check(each, JavaTools.fetch(checkout), out, folder);
     };
   }

@@ -102,6 +102,13 @@ record WholeTable(RunStore store, PrintStream out) {
                     notes.add(
                         "* %s: %d of %d mutants killed"
                             .formatted(base.repository(), it.part(), it.whole())));
+        result
+            .map(WholeResult::plainReturns)
+            .ifPresent(
+                it ->
+                    notes.add(
+                        "* %s: %d of %d plain returns caught"
+                            .formatted(base.repository(), it.part(), it.whole())));
         result.get().coverage().remarks().stream()
             .map(each -> "* " + base.repository() + ": " + each)
             .forEach(notes::add);

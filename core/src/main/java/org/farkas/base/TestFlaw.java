@@ -9,6 +9,8 @@ import org.jspecify.annotations.NullMarked;
 public enum TestFlaw {
   /** A stub fails because the test has no row for the call. */
   UNPLANNED_FAILURE,
+  /** An input has a value that no caller passes, and the code does not reject it. */
+  IMPOSSIBLE_VALUE,
   /** The time for shrinking ended before the test was done. */
   UNPOLISHED;
 
