@@ -274,7 +274,7 @@ record CRunOptions(
             Set.copyOf(functions),
             new CallCounts(general.get(Options.CALLS), calls),
             preconditions,
-            new FurtherArguments(general.convert(CallArguments::variadic), variadic),
+            new FurtherArguments(general.convert(CallArguments::variadic), variadic, !ownCriteria),
             general.get(Options.VOLATILE_READS),
             general.convert(CallArguments::preparations).withOwn(preparations),
             general.convert(AllocatorArguments::of),

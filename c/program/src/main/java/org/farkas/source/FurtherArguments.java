@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -17,8 +18,10 @@ import org.farkas.base.DiagnosticException;
  *
  * @param general for functions that have no list of their own
  * @param own by function
+ * @param inferring whether a function without a list gets the types that its {@code va_arg} read
  */
-public record FurtherArguments(List<String> general, SortedMap<String, List<String>> own) {
+public record FurtherArguments(
+    List<String> general, SortedMap<String, List<String>> own, boolean inferring) {
   /** Variadic functions are called without, and what they read of them is unsupported. */
   public static final FurtherArguments NONE = new FurtherArguments(List.of(), new TreeMap<>());
 
@@ -31,6 +34,36 @@ public record FurtherArguments(List<String> general, SortedMap<String, List<Stri
   public FurtherArguments {
     general = List.copyOf(general);
     own = Collections.unmodifiableSortedMap(new TreeMap<>(own)); // texts are made in its order
+  }
+
+  public FurtherArguments(List<String> general, SortedMap<String, List<String>> own) {
+    this(general, own, false);
+  }
+
+  /** The same with lists for functions that have none. Nothing else is inferred then. */
+  public FurtherArguments with(Map<String, List<String>> inferred) {
+    SortedMap<String, List<String>> all = new TreeMap<>(own);
+    inferred.forEach(
+        (function, types) -> {
+          if (inferring && of(function).isEmpty() && !types.isEmpty()) {
+            all.put(function, types);
+          }
+        });
+    return new FurtherArguments(general, all);
+  }
+
+  /** The lists with which a file was read, also the inferred ones. */
+  public FurtherArguments in(SourceModel source) {
+    Map<String, List<String>> read = new TreeMap<>();
+    source.functions().stream()
+        .filter(it -> inferring && !of(it).isEmpty())
+        .forEach(it -> read.put(it.name(), List.of(text(it).split(", "))));
+    return with(read);
+  }
+
+  /** How a list names a type, if it can. */
+  public static Optional<String> nameOf(CType type) {
+    return Optional.of(spelled(type)).filter(TYPE.asMatchPredicate());
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.farkas.source;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -124,6 +125,19 @@ public record PointeeTypes(
         .filter(type -> !(type instanceof CType.Void))
         .distinct()
         .toList();
+  }
+
+  /**
+   * The type of a stub for its outputs. If the file passes it an address as its only variable
+   * argument, as to {@code ioctl}, it has a last parameter {@code void *} for that.
+   */
+  public CType.Function withVariableOutput(String stub, CType.Function type, int pointerBytes) {
+    if (!type.variadic() || written(stub, type.parameters().size()).isEmpty()) {
+      return type;
+    }
+    List<CType> parameters = new ArrayList<>(type.parameters());
+    parameters.add(new CType.Pointer(new CType.Void(), false, pointerBytes));
+    return new CType.Function(type.result(), parameters, true, type.prototyped());
   }
 
   /** All types that such pointers lead to. */

@@ -190,7 +190,9 @@ public final class SeedFit {
     Optional<CType> values = Effect.named(name).flatMap(it -> it.type(source));
     return values.isPresent()
         ? new CType.Function(values.get(), List.of(), false, true)
-        : stub(source, name).type();
+        : source
+            .pointees()
+            .withVariableOutput(name, stub(source, name).type(), source.pointerBytes());
   }
 
   private CType result(InputObject object, String name) throws Misfit {
@@ -201,7 +203,7 @@ public final class SeedFit {
     if (parameter < 0 || StubNames.isPointerStub(name)) {
       return untyped(object);
     }
-    List<CType> parameters = stub(source, name).type().parameters();
+    List<CType> parameters = stubType(source, name).parameters();
     if (parameter < parameters.size() && parameters.get(parameter) instanceof CType.Pointer to) {
       if (!(to.pointee() instanceof CType.Void)) {
         return to.pointee();

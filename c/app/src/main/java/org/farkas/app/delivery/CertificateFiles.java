@@ -8,6 +8,7 @@ import org.farkas.app.StoredPaths;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.job.Version;
 import org.farkas.model.Decision;
+import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
 
 /** The certificates of a function as files. */
@@ -19,7 +20,11 @@ public final class CertificateFiles {
 
   /** What certificates that were made with these options rest on. */
   public static CertificateBasis basis(
-      GenerateOptions options, StoredPaths paths, String programHash, boolean foundWithZ3) {
+      GenerateOptions options,
+      SourceModel model,
+      StoredPaths paths,
+      String programHash,
+      boolean foundWithZ3) {
     SourceRequest source = options.source();
     return new CertificateBasis(
         Version.text(),
@@ -34,7 +39,7 @@ public final class CertificateFiles {
         options.scope().name().toLowerCase(Locale.ROOT),
         options.shapes(),
         options.precondition(),
-        source.entries().further(),
+        source.entries().further().in(model),
         source.entries().volatileReads(),
         foundWithZ3,
         source.onRequest().stream().anyMatch(Decision.Kind::dataFlow)

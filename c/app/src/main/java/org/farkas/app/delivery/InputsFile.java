@@ -132,7 +132,7 @@ public final class InputsFile {
     settings.put(OTHERS, String.join("\n", paths.otherNames()));
     settings.put(OTHERS_HASH, engine.othersHash());
     settings.put(FOLDER, paths.folder());
-    List<String> variadic = options.source().entries().further().of(delivery.function());
+    List<String> variadic = options.source().entries().further().in(source).of(delivery.function());
     if (!variadic.isEmpty()) {
       settings.put(VARIADIC, String.join(",", variadic));
     }

@@ -41,6 +41,7 @@ import org.farkas.frontend.clang.declarations.FurtherTypes;
 import org.farkas.frontend.clang.declarations.OpenEnds;
 import org.farkas.frontend.clang.declarations.PaddedInitialisers;
 import org.farkas.frontend.clang.declarations.PointeeUses;
+import org.farkas.frontend.clang.declarations.ReadArguments;
 import org.farkas.frontend.clang.declarations.UnorderedEffects;
 import org.farkas.frontend.clang.declarations.WideBitFields;
 import org.farkas.frontend.clang.declarations.WideEnumerators;
@@ -60,6 +61,7 @@ import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.frontend.clang.text.PreprocessedText;
 import org.farkas.source.CompilerChoices;
+import org.farkas.source.FurtherArguments;
 import org.farkas.source.Imports;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
@@ -163,10 +165,12 @@ final class SourceReader {
     return parsed(
         file,
         preprocessed,
-        (text, unit, original) ->
-            entries.further().none()
-                ? read(file, text, unit, places(unit, original), Optional.empty())
-                : readWithFurther(file, preprocessed, text, original));
+        (text, unit, original) -> {
+          FurtherArguments further = entries.further().with(new ReadArguments(unit, text).types());
+          return further.none()
+              ? read(file, text, unit, places(unit, original), Optional.empty())
+              : readWithFurther(file, preprocessed, text, original, new FurtherTypes(further));
+        });
   }
 
   /** Reads a C++ file. */
@@ -264,10 +268,10 @@ final class SourceReader {
         "macro-conflict", "can't prevent these macros from being expanded twice: " + conflicts);
   }
 
-  /** Reads a text once more, with the types behind it that the user's list names. */
+  /** Reads a text once more, with the types of the variable arguments behind it. */
   private ReadSource readWithFurther(
-      Path file, Path preprocessed, String text, TranslationUnit original) throws IOException {
-    FurtherTypes types = new FurtherTypes(entries.further());
+      Path file, Path preprocessed, String text, TranslationUnit original, FurtherTypes types)
+      throws IOException {
     String extended = text + types.text();
     Files.writeString(preprocessed, extended, StandardCharsets.ISO_8859_1);
     try (TranslationUnit unit = parse(preprocessed)) {

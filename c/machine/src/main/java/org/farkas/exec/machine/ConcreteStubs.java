@@ -111,6 +111,9 @@ final class ConcreteStubs {
         .tailMap(0)
         .forEach(
             (parameter, id) -> {
+              if (parameter >= targets.size()) {
+                throw x.unsupported("a stub that writes through an argument that it does not get");
+              }
               targets
                   .get(parameter)
                   .ifPresentOrElse(

@@ -24,6 +24,24 @@ final class StubOutputs {
     this.buffers = new StubBuffers(x);
   }
 
+  /** The type of a stub, with a parameter for the variable argument that this call may write. */
+  CType.Function typeAt(String name, CType.Function type, Op.Call op) {
+    PointeeTypes pointees = x.program.source().pointees();
+    int own = type.parameters().size();
+    return type.variadic()
+            && op.arguments().length == own + 1
+            && op.argumentTypes()[own] instanceof Type.Pointer
+            && !(pointees
+                    .written()
+                    .getOrDefault(
+                        new PointeeTypes.Argument(
+                            x.frame.code.function().name(), name, own, x.where().line()),
+                        new CType.Void())
+                instanceof CType.Void)
+        ? pointees.withVariableOutput(name, type, x.program.source().pointerBytes())
+        : type;
+  }
+
   /**
    * Decides what each pointer argument points to.
    *

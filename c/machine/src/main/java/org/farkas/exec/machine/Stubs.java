@@ -124,7 +124,12 @@ final class Stubs {
             "%s() does not change %s".formatted(LibraryNames.spelled(name), variable));
       }
     }
-    StubSite site = new StubSite(name, type, op, concrete || faithful ? summary : StubSummary.NONE);
+    StubSite site =
+        new StubSite(
+            name,
+            written.typeAt(name, type, op),
+            op,
+            concrete || faithful ? summary : StubSummary.NONE);
     if (concrete && !Played.isWeak(name, x.program.source())) {
       Stops.atStubCall(x, name);
     }

@@ -75,6 +75,10 @@ public final class StubFailures {
                             : Success.POSITIVE));
   }
 
+  public SourceModel source() {
+    return source;
+  }
+
   /** The planned calls that fail. */
   public List<StubCall> planned(InputVector inputs) {
     return inputs.stubCalls().stream().filter(it -> fails(it, inputs)).toList();

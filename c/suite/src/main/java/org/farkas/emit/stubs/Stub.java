@@ -176,9 +176,14 @@ public record Stub(
     return "to_" + memberName(parameter, output);
   }
 
+  /** Whether an output is written through the first variable argument. */
+  boolean isVariable(int parameter) {
+    return parameter == parameterNames.size();
+  }
+
   /** A {@code void *} has members for each type that is written through it. */
   private String memberName(int parameter, Output output) {
-    return parameterNames.get(parameter)
+    return (isVariable(parameter) ? "argument" + (parameter + 1) : parameterNames.get(parameter))
         + (outputs.get(parameter).size() == 1
             ? ""
             : "_"

@@ -296,7 +296,15 @@ public final class StubDefinitions {
       for (Stub.Output output : stub.outputs().get(parameter)) {
         String member = call + "->" + stub.outputMember(parameter, output);
         out.open("if (" + call + "->" + stub.writesMember(parameter, output) + ") {");
-        String to = "(void *)" + stub.parameterNames().get(parameter);
+        String list = OwnNames.mark("farkas_more");
+        if (stub.isVariable(parameter)) {
+          out.line("__builtin_va_list " + list + ";").blank();
+          out.line("__builtin_va_start(%s, %s);".formatted(list, stub.parameterNames().getLast()));
+        }
+        String to =
+            stub.isVariable(parameter)
+                ? "__builtin_va_arg(" + list + ", void *)"
+                : "(void *)" + stub.parameterNames().get(parameter);
         boolean array = output.array();
         String size =
             array
@@ -304,6 +312,9 @@ public final class StubDefinitions {
                 : "sizeof " + member;
         String from = (array ? "" : "&") + member;
         out.call(OwnNames.mark("farkas_write"), List.of(to, from, size), ";");
+        if (stub.isVariable(parameter)) {
+          out.line("__builtin_va_end(" + list + ");");
+        }
         out.close("}");
       }
     }

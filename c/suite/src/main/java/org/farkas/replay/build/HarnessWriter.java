@@ -233,6 +233,17 @@ final class HarnessWriter {
     }
     List<CType> parameters = type.map(CType.Function::parameters).orElse(List.of());
     boolean named = type.isPresent() && type.get().prototyped();
+    boolean variable =
+        named
+            && !source
+                .pointees()
+                .withVariableOutput(name, type.get(), source.pointerBytes())
+                .equals(type.get());
+    if (variable) {
+      text.append(
+          " __builtin_va_list more; __builtin_va_start(more, a%d);".formatted(parameters.size() - 1)
+              + " void *first = __builtin_va_arg(more, void *); __builtin_va_end(more);");
+    }
     text.append(" void *farkas_pointers[] = {");
     for (int i = 0; named && i < parameters.size(); i++) {
       text.append(
@@ -242,7 +253,7 @@ final class HarnessWriter {
             default -> "0, ";
           });
     }
-    text.append("0};");
+    text.append(variable ? "first, 0};" : "0};");
     if (endingStubs.contains(name)) {
       text.append(" __farkas_stub(%d, 0, 0, farkas_pointers);".formatted(number))
           .append(" __farkas_exit(0); __builtin_unreachable(); }\n");

@@ -2,8 +2,10 @@ package org.farkas.frontend.clang.declarations;
 
 import static org.bytedeco.llvm.global.clang.*;
 import static org.bytedeco.llvm.global.clang.CXType_IncompleteArray;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isVariadic;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -71,6 +73,25 @@ public final class WrittenArguments {
         }
       }
     }
+    if (takesRequest(callee, parameters) && call.children().size() > parameters + 1) {
+      CType type =
+          addressed(Expressions.withoutCasts(call.child(parameters + 1)))
+              .filter(_ -> call.children().size() == parameters + 2)
+              .orElseGet(CType.Void::new);
+      for (int line : List.of(0, lines.applyAsInt(call))) {
+        all.merge(
+            new PointeeTypes.Argument(caller, name, parameters, line), type, PointeeTypes::common);
+      }
+    }
+  }
+
+  /** Whether its variable arguments follow a number, as in {@code ioctl}, and not a format. */
+  private boolean takesRequest(CXCursor callee, int parameters) {
+    return parameters > 0
+        && clang_Cursor_isVariadic(callee) != 0
+        && types.read(clang_getCursorType(clang_Cursor_getArgument(callee, parameters - 1)))
+            instanceof CType.Int last
+        && last.widthBits() >= Integer.SIZE;
   }
 
   /** The type of an argument that is an array. A {@code void *} gets only arrays of numbers. */

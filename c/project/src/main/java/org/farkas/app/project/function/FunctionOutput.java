@@ -124,6 +124,10 @@ record FunctionOutput(
   private CertificateBasis basis() {
     StoredPaths paths = StoredPaths.asGiven(options.source());
     return CertificateFiles.basis(
-        options, paths, engine.programHash(paths.flags()), result.effort().refutedByFallback());
+        options,
+        engine.source(),
+        paths,
+        engine.programHash(paths.flags()),
+        result.effort().refutedByFallback());
   }
 }

@@ -304,7 +304,11 @@ final class FunctionStore {
     for (Certificate each : result.certificates()) {
       CertificateBasis basis =
           CertificateFiles.basis(
-              options, module.paths, module.programHash(), result.progress().foundWithZ3());
+              options,
+              module.engine.source(),
+              module.paths,
+              module.programHash(),
+              result.progress().foundWithZ3());
       module.layout.store(
           folder + "/" + CertificateFiles.path(each.id()),
           CertificateJson.write(each, basis, module.layout::portableJson));

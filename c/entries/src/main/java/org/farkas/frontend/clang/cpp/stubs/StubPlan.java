@@ -197,7 +197,7 @@ public final class StubPlan {
     String key = CppNames.of(type);
     CppStub stub = callbacks.get(key);
     if (stub == null) {
-      String name = fresh("fake_callback" + suffix(key));
+      String name = fresh(CppStub.CALLBACK + suffix(key));
       declarations.put(name, "");
       unfinishedCallbacks.add(key);
       stub = add(new StubShape(name, type, Optional.empty()), name);
