@@ -15,7 +15,6 @@ import org.farkas.job.options.Checks;
 import org.farkas.job.options.Samples;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.SourceModel;
-import org.farkas.source.language.Language;
 import org.farkas.strategy.allpaths.AllPathsOptions;
 import org.farkas.testcase.ShapeOptions;
 
@@ -57,9 +56,7 @@ public record GenerateOptions(
   public AssertedCalls assertedCalls(Module module, SourceModel model) {
     return checks.allCalls()
         ? AssertedCalls.ALL
-        : AssertedCalls.commandsOf(module, model)
-            .withStrict(
-                checks.strictCalls() && !model.language().has(Language.Trait.GENERATED_ENTRIES));
+        : AssertedCalls.commandsOf(module, model).withStrict(checks.strictCalls());
   }
 
   /**

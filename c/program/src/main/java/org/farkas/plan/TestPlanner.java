@@ -243,8 +243,9 @@ public final class TestPlanner {
           ? StubRole.UNCHECKED
           : StubRole.COMMAND;
     }
-    if (inputs.stubCalls().stream()
-        .anyMatch(call -> call.function().equals(name) && !call.outputs().isEmpty())) {
+    if ((asserted.strict() && stub.isActingCallback())
+        || inputs.stubCalls().stream()
+            .anyMatch(call -> call.function().equals(name) && !call.outputs().isEmpty())) {
       return StubRole.COMMAND;
     }
     CppEntry.Effects effects = effects(inputs);

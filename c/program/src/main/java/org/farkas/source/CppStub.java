@@ -44,6 +44,9 @@ public record CppStub(
   /** The stub of C that says whether an incomplete stub stands for more than it does. */
   public static final String BEYOND = PREFIX + "other.effects";
 
+  /** Starts the names of callbacks. */
+  public static final String CALLBACK = "fake_callback";
+
   /** Starts the symbol of the function that an incomplete stub stands for. */
   public static final String REAL = "the real ";
 
@@ -133,6 +136,23 @@ public record CppStub(
   /** Whether it returns nothing, and is neither a constructor nor a destructor. */
   public boolean procedure() {
     return head.matches("(?s).*inline void [^*].*") && !ending.contains("farkas_exit");
+  }
+
+  /**
+   * Whether it is a callback that may act. One that compares, tests or only gives a value does not.
+   */
+  public boolean isActingCallback() {
+    return isCallback(symbol())
+        && parameters > 0
+        && !resultType.equals("bool")
+        && !(passed.size() == 2
+            && passed.getFirst().type().equals(passed.getLast().type())
+            && passed.getFirst().type() instanceof CType.Pointer it
+            && it.pointeeConst());
+  }
+
+  public static boolean isCallback(String symbol) {
+    return symbol.startsWith(PREFIX + CALLBACK);
   }
 
   /** Whether it is a constructor or a destructor. */

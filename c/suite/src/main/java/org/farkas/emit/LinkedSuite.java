@@ -192,7 +192,7 @@ public record LinkedSuite(
   }
 
   private String before(SuiteTests suite, SuiteStyle style, String body) {
-    CodeText out = new CodeText().raw(head(suite.name(), style instanceof FindingsStyle));
+    CodeText out = new CodeText().raw(head(suite.name(), style instanceof FindingsStyle)).blank();
     out.raw(style.runsOnBoards() ? BoardRuntime.mode() + "\n" : "").raw(preamble).blank();
     out.raw(style.beforeExpectations(suite)).blank();
     out.raw(

@@ -46,7 +46,10 @@ class SharedCppProjectTest extends SharedProjectFixture {
 
   @Test
   void anInterfaceGetsAMockAndAFunctionWithoutSourceAStub() throws IOException {
-    assertThat(suite("pump")).contains("struct MockSensor : plant::Sensor", "alarm_stub, 3)");
+    assertThat(suite("pump")).contains("NiceMock<MockSensor>", "alarm_stub, 3)");
+    assertThat(output().resolve("tests/test_pump.h"))
+        .content()
+        .contains("struct MockSensor : plant::Sensor");
   }
 
   @Test

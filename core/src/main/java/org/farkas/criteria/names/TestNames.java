@@ -33,9 +33,8 @@ public final class TestNames {
    * The name of a test.
    *
    * @param words its effect and causes as a phrase, without the function
-   * @param numbered whether it ends with a number that only keeps it apart from another
    */
-  public record Name(String identifier, String words, boolean numbered) {}
+  public record Name(String identifier, String words) {}
 
   /**
    * A different name for each test.
@@ -74,7 +73,7 @@ public final class TestNames {
               .map(
                   number -> {
                     String words = (each.words() + (number == 1 ? "" : " #" + number)).strip();
-                    return new Name(identifier.apply(each.position, words), words, number > 1);
+                    return new Name(identifier.apply(each.position, words), words);
                   })
               .filter(it -> !isTaken.test(it.identifier()) && given.add(it.identifier()))
               .findFirst()

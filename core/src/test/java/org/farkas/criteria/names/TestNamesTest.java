@@ -100,7 +100,6 @@ class TestNamesTest {
             "returns_1_for_size_9_after_close",
             "sets_a_for_size_9",
             "sets_b_for_size_9");
-    assertThat(named()).noneMatch(TestNames.Name::numbered);
   }
 
   @Test
@@ -111,8 +110,7 @@ class TestNamesTest {
 
     taken = Set.of();
     test("returns 1", argument("a", "1"), argument("b", "2"));
-    assertThat(named()).extracting(TestNames.Name::numbered).containsExactly(false, true);
-    assertThat(names()).doesNotHaveDuplicates();
+    assertThat(names()).hasSize(2).last().isEqualTo(names().getFirst() + "_2");
   }
 
   @Test

@@ -252,9 +252,14 @@ public final class SuiteBuilder {
       strong.removeAll(needed(strong, plain.stream().map(this::covered)));
     }
     if (!accessorTests) {
+      List<TestCase> all = strong;
       strong =
           strong.stream()
-              .filter(it -> plain.contains(it) || !TellingTests.hasNoLogic(catalog, it))
+              .filter(
+                  it ->
+                      plain.contains(it)
+                          || !TellingTests.hasNoLogic(catalog, it)
+                          || TellingTests.isOnlyCheckOfGetter(catalog, it, all))
               .toList();
     }
     return Stream.of(

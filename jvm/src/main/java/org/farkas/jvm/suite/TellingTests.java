@@ -31,6 +31,7 @@ final class TellingTests {
           && (test.assertsNothing()
               || catalog.generated().contains(test.last().operation())
               || getsNull(test)
+              || isEnumConstant(test.last().operation())
               || (!accessors && hasNoLogic(catalog, test))
               || repeatsObserver(catalog, test, kept))) {
         BitSet own = covered.apply(test);
@@ -55,12 +56,32 @@ final class TellingTests {
             .anyMatch(it -> it.desc.matches(".*(/Bean|/Provides|/inject/Produces);"));
   }
 
+  /** Whether it shows that a plain getter returns something, and no other test calls the getter. */
+  static boolean isOnlyCheckOfGetter(Catalog catalog, TestCase test, List<TestCase> all) {
+    Operation getter = test.last().operation();
+    return getter.result() != void.class
+        && getter.parameters().isEmpty()
+        && onlyAccesses(catalog, test)
+        && test.checks().stream().anyMatch(it -> !it.expected().isDefault())
+        && all.stream()
+            .filter(other -> !other.equals(test))
+            .flatMap(other -> other.written().steps().stream())
+            .noneMatch(it -> it.operation().equals(getter));
+  }
+
   private static boolean onlyAccesses(Catalog catalog, TestCase test) {
     return test.last().operation().kind() == Messages.Kind.METHOD
         && !new Observers(catalog).setsUpProduct(test.last().operation())
         && test.run().sequence().steps().stream()
             .flatMap(it -> catalog.entryPoints().body(it.operation()).stream())
             .allMatch(it -> it.onlyMovesFields() || it.name().equals("<init>"));
+  }
+
+  /** Its test would compare the constant with itself. */
+  private static boolean isEnumConstant(Operation operation) {
+    return operation.kind() == Messages.Kind.GET_FIELD
+        && operation.owner().isEnum()
+        && operation.result() == operation.owner();
   }
 
   /** Whether it only shows that a getter of a new object returns null. */

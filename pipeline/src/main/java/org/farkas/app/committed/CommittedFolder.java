@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.ContentHash;
@@ -53,6 +52,12 @@ public record CommittedFolder(Path out) {
 /tests/*test_*.c* merge=farkas
 *Test.java merge=farkas
 """;
+
+  private static final String MERGE_OF_HEADERS =
+      """
+      # The stubs of a suite may stand in its header.
+      /tests/test_*.h merge=farkas
+      """;
 
   private static final String IGNORE = ".gitignore";
 
@@ -245,6 +250,11 @@ public record CommittedFolder(Path out) {
       folder.store(OutputFile.text(Manifest.OPTIONS_FILE, RecordJson.write(whole), false));
       append(ATTRIBUTES.path(), new String(ATTRIBUTES.content(), StandardCharsets.UTF_8));
       append(ATTRIBUTES.path(), MERGE_DRIVER);
+      if (language != Option.Language.JAVA
+          && ProjectFiles.entries(out.resolve("tests")).stream()
+              .anyMatch(it -> String.valueOf(it.getFileName()).matches("test_.*\\.h"))) {
+        append(ATTRIBUTES.path(), MERGE_OF_HEADERS);
+      }
       append(IGNORE, IGNORED);
       append(IGNORE, language == Option.Language.JAVA ? IGNORED_FOR_JAVA : IGNORED_FOR_C);
     }

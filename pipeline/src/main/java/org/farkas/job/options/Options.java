@@ -330,7 +330,7 @@ public final class Options {
   public static final Option<String> STRICT_CHECKS =
       text("strict-checks", "on|off", SEARCH, C)
           .help(
-              "Also check callbacks, order of commands and constants in C.",
+              "Also check callbacks, order of commands and constants.",
               "On by default, except in an output folder of an earlier release. An explicit"
                   + " --assert-calls decides about calls.");
   public static final Option<String> SEEDS =

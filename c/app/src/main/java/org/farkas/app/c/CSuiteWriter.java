@@ -22,7 +22,6 @@ import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.emit.request.PinnedValues;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.frontend.clang.Program;
@@ -104,9 +103,7 @@ final class CSuiteWriter implements SuiteWriter {
             releasesMemory,
             PointerNumbers.areMadeBy(program.module(), reached),
             options.assertedCalls(program.module(), program.source()),
-            options.checks().pinsValues() && order.function().isEmpty()
-                ? LiteralValues.of(program.source(), program.module(), engine.userFiles())
-                : PinnedValues.NONE);
+            LiteralValues.of(engine, order, options));
   }
 
   @Override

@@ -68,7 +68,12 @@ final class CppSuiteWriter implements SuiteWriter {
                 each -> !NEVER_WRITTEN.containsAll(engine.unit(each, options.shapes()).variables()))
             .collect(Collectors.toSet());
     Optional<SuiteFormat> format = options.format().filter(CppSuiteWriter::supports);
-    CppDelivery.Form form = new CppDelivery.Form(format, stateful, options.checks().allCalls());
+    CppDelivery.Form form =
+        new CppDelivery.Form(
+            format,
+            stateful,
+            options.assertedCalls(engine.program().module(), engine.source()),
+            LiteralValues.of(engine, order, options));
     return new CppDelivery(
         engine.program(),
         order,

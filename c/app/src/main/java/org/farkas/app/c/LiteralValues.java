@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.base.ProjectFiles;
 import org.farkas.emit.request.PinnedValues;
 import org.farkas.ir.Global;
@@ -34,7 +36,14 @@ final class LiteralValues {
 
   private LiteralValues() {}
 
-  static PinnedValues of(SourceModel source, Module module, Collection<Path> userFiles) {
+  /** Only the suite of a whole file pins them. */
+  static PinnedValues of(ClangEngine engine, SuiteOrder order, GenerateOptions options) {
+    return options.checks().pinsValues() && order.function().isEmpty()
+        ? of(engine.source(), engine.program().module(), engine.userFiles())
+        : PinnedValues.NONE;
+  }
+
+  private static PinnedValues of(SourceModel source, Module module, Collection<Path> userFiles) {
     Set<String> literal =
         userFiles.stream()
             .filter(Files::isRegularFile)
@@ -46,12 +55,16 @@ final class LiteralValues {
             .map(it -> it.group(it.group(1) == null ? 2 : 1))
             .collect(Collectors.toSet());
     Map<String, BigInteger> constants = new HashMap<>(source.constants().values());
-    constants.entrySet().removeIf(it -> !literal.contains(it.getKey()) || !isSmall(it.getValue()));
+    constants
+        .entrySet()
+        .removeIf(
+            it ->
+                !literal.contains(PinnedValues.simpleName(it.getKey())) || !isSmall(it.getValue()));
     Map<String, BigInteger> initial = new HashMap<>();
     for (VariableInfo each : source.variables()) {
       if (each.writable()
           && each.enclosingFunction().isEmpty()
-          && literal.contains(each.irName())) {
+          && literal.contains(PinnedValues.simpleName(each.name()))) {
         initialValue(each, module).ifPresent(it -> initial.put(each.irName(), it));
       }
     }

@@ -44,9 +44,9 @@ final class CppBodies {
 
   private NamedConstants constants;
 
-  CppBodies(Program program, boolean allCalls, CppRecordings recordings) {
+  CppBodies(Program program, AssertedCalls calls, CppRecordings recordings) {
     this.program = program;
-    this.allCalls = allCalls;
+    this.allCalls = calls.all();
     this.doubles = UsedDoubles.of(program.doubles(), program.module());
     SourceWords words = program.words();
     this.variables = new StubVariables(doubles.stubs(), words.all());
@@ -55,13 +55,7 @@ final class CppBodies {
 
     this.recordings = recordings;
 
-    this.planner =
-        new TestPlanner(
-            program.source(),
-            allCalls
-                ? AssertedCalls.ALL
-                : AssertedCalls.commandsOf(program.module(), program.source()),
-            doubles.stubs());
+    this.planner = new TestPlanner(program.source(), calls, doubles.stubs());
 
     this.constants =
         program

@@ -18,8 +18,10 @@ import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.request.PinnedValues;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
+import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.exec.observe.Observation;
 import org.farkas.frontend.clang.Program;
 import org.farkas.job.Delivered;
@@ -74,9 +76,12 @@ public final class CppDelivery {
    *
    * @param format empty for GoogleTest if that works here, else plain C++
    * @param stateful the functions that use variables which outlive a test
-   * @param allCalls whether tests count every call of every stub
    */
-  public record Form(Optional<SuiteFormat> format, Set<String> stateful, boolean allCalls) {}
+  public record Form(
+      Optional<SuiteFormat> format,
+      Set<String> stateful,
+      AssertedCalls calls,
+      PinnedValues pinned) {}
 
   /**
    * Prepares the delivery of one suite.
@@ -94,7 +99,7 @@ public final class CppDelivery {
     this.order = order;
     this.gcc = program.toolchain().gcc().map(Path::toString);
     this.form = form;
-    this.bodies = new CppBodies(program, form.allCalls(), recordings);
+    this.bodies = new CppBodies(program, form.calls(), recordings);
 
     this.tests =
         new TestStates(
@@ -331,6 +336,7 @@ public final class CppDelivery {
         bodies.doubles,
         bodies.variables,
         new Workarounds(omitted, hidden),
+        form.pinned(),
         tests.among(chosen).stream().map(bodies::of).toList());
   }
 

@@ -25,6 +25,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.entry.ImpossibleValues;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
@@ -43,6 +44,9 @@ public final class SearchResults {
   private static final int FAILURE = 8;
 
   private static final int COUNTED_FAILURES = 3;
+
+  /** The test has a value that no caller passes. */
+  private static final int IMPOSSIBLE_VALUE = 4;
 
   /** The test returns nothing, changes nothing and calls no stub. */
   private static final int SILENT = 2;
@@ -124,6 +128,9 @@ public final class SearchResults {
     return (test.faithful() ? 0 : UNFAITHFUL_STUB)
         + FAILURE
             * Math.min(COUNTED_FAILURES, failures.count(test.inputs(), test.run().stubCalls()))
+        + (ImpossibleValues.areAccepted(test.inputs(), test.run(), failures.source())
+            ? IMPOSSIBLE_VALUE
+            : 0)
         + (isSilent(test.inputs(), test.run()) ? SILENT : 0)
         + (built ? 0 : ASSIGNED_STATE)
         + (test.inputs().stop().none() ? 0 : SILENT);

@@ -62,8 +62,7 @@ public record StoredLibrary(String unit, SuiteRecord record, Header header) {
   /** Its files that exist, with one byte in each char. */
   public SuiteText text(Path tests) {
     return new SuiteText(
-        build().ownParts().stream()
-            .map(SuiteBuild.Part::source)
+        build().ownFiles(tests).stream()
             .filter(it -> Files.isRegularFile(tests.resolve(it)))
             .collect(
                 Collectors.toMap(

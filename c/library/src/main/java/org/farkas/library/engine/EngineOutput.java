@@ -83,6 +83,7 @@ final class EngineOutput {
         LibrarySearch.scenario(steps, reader.objects),
         line.path("checks").valueStream().filter(reader::canFail).map(reader::check).toList(),
         line.path("key").asInt(steps.size() - 1),
+        line.path("succeeds").asBoolean(),
         line.path("keepsBlocks").asBoolean(true),
         line.path("keepsState").asBoolean());
   }

@@ -58,6 +58,8 @@ public final class LibraryProgram {
               "shrink.h",
               "corpus.h",
               "tests.h",
+              "success.h",
+              "examples.h",
               "mutants.h")
           .collect(Collectors.toMap(it -> it, it -> Resources.text(LibraryProgram.class, it)));
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
@@ -92,7 +93,7 @@ public final class LibrarySearch {
    * @param faults their last calls have undefined behaviour
    * @param unmade the types of which no test has an object
    * @param builders the functions that have made an object
-   * @param unseen the functions that change a state which no test sees
+   * @param unseen the functions whose effects no test sees, or only with their default results
    * @param killed the mutants that a test kills, and those that were not wanted
    * @param survivors the other mutants that a scenario reaches
    * @param unpolished the number of tests that lacked the time to shrink
@@ -150,9 +151,13 @@ public final class LibrarySearch {
             new BitSet(),
             new BitSet(),
             lines.stream().mapToInt(it -> it.path("unpolished").asInt()).sum());
+    Set<JsonNode> dropped =
+        lines.stream().flatMap(it -> it.path("dropped").valueStream()).collect(Collectors.toSet());
     for (JsonNode line : lines) {
       if (line.has("checks")) {
-        result.tests.add(EngineOutput.test(api, line));
+        if (!dropped.contains(line.path("order"))) {
+          result.tests.add(EngineOutput.test(api, line));
+        }
       } else if (line.has("faults")) {
         result.faults.add(EngineOutput.test(api, line).scenario());
       } else if (line.has("statistics")) {

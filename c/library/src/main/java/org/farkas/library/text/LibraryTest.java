@@ -11,12 +11,18 @@ import org.jspecify.annotations.NullMarked;
  * A scenario with what a caller sees after each step.
  *
  * @param key the index of the step that the test is about
+ * @param succeeds whether that is an ordinary call that succeeds, and a check shows its effect
  * @param keepsBlocks whether the library's variables hold memory at the end
  * @param keepsState whether it changes these variables
  */
 @NullMarked
 public record LibraryTest(
-    Scenario scenario, List<Expectation> checks, int key, boolean keepsBlocks, boolean keepsState) {
+    Scenario scenario,
+    List<Expectation> checks,
+    int key,
+    boolean succeeds,
+    boolean keepsBlocks,
+    boolean keepsState) {
   /** The forms of the composed values of its scenario. */
   public static final String ITEM = "farkas_item($0)";
 
@@ -78,7 +84,8 @@ public record LibraryTest(
 
   /** Calls without checks; the last one is the key. */
   public static LibraryTest unchecked(Scenario scenario) {
-    return new LibraryTest(scenario, List.of(), scenario.operations().size() - 1, true, true);
+    return new LibraryTest(
+        scenario, List.of(), scenario.operations().size() - 1, false, true, true);
   }
 
   /**
@@ -95,6 +102,7 @@ public record LibraryTest(
             .filter(it -> it.member.isEmpty() || it.kind == Kind.THROWS || it.step >= first)
             .toList(),
         name.equals(function()) ? key : first,
+        succeeds && name.equals(function()),
         keepsBlocks,
         keepsState);
   }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.criteria.names.Circumstance;
 import org.farkas.criteria.names.Contrast;
@@ -17,9 +16,6 @@ import org.jspecify.annotations.NullMarked;
 /** Names a library test by its function, its effect and its cause, with words from its body. */
 @NullMarked
 public final class TestTitles {
-  private static final Pattern FAILURE =
-      Pattern.compile("(?i)(throws|reports).*|returns (-.*|null|false|.*(err|fail|invalid).*)");
-
   private static final Map<String, String> OPERATORS =
       Map.ofEntries(
           Map.entry("==", "equals"),
@@ -73,12 +69,7 @@ public final class TestTitles {
   private static Example example(LibraryTest test) {
     List<String> effects = effects(test);
     List<Circumstance> inputs = new LibraryInputs(test).all();
-    return new Example(
-        identifier(test.function()),
-        effects,
-        inputs,
-        effects.stream().limit(1).noneMatch(FAILURE.asMatchPredicate()),
-        test.key());
+    return new Example(identifier(test.function()), effects, inputs, test.succeeds(), test.key());
   }
 
   /** Of a C++ function, its class or namespace, and its name. */

@@ -15,7 +15,9 @@
 #include "release.h"
 #include "shrink.h"
 #include "corpus.h"
+#include "success.h"
 #include "tests.h"
+#include "examples.h"
 #include "mutants.h"
 
 #include <sys/wait.h>
@@ -68,8 +70,13 @@ int main(void) {
   int restarts = on_all_workers(search), slots = 0;
   long searched = now_millis();
   choose_tests();
-  polish_end = searched + shortened(settings.polish_millis, test_count);
+  long polish_millis = shortened(settings.polish_millis, test_count);
+  polish_end = searched + polish_millis * 4 / 5;
   restarts += on_all_workers(polish);
+  polish_end = MAX(searched + polish_millis, now_millis() + polish_millis / 5);
+  restarts += on_all_workers(add_examples);
+  drop_plain_tests();
+  take_examples();
   strengthen_start = now_millis();
   if (mutant_count) restarts += on_all_workers(strengthen);
   for (int i = 0; i < slot_count; i++) slots += cheapest[i] != 0;
@@ -83,7 +90,7 @@ int main(void) {
   PRINT("],\"builds\":[");
   for (int i = 0; i < operation_count; i++) PRINT("%s%d", i ? "," : "", operations[i].builds);
   PRINT("],\"unseen\":[");
-  for (int i = 0; i < operation_count; i++) PRINT("%s%d", i ? "," : "", operations[i].hides_effect && !operations[i].shows_effect);
+  for (int i = 0; i < operation_count; i++) PRINT("%s%d", i ? "," : "", is_unseen(&operations[i]));
   PRINT("]");
   end_line();
   _exit(0);

@@ -95,8 +95,10 @@ void __farkas_step(unsigned slot) {
   }
 }
 
+static int goal_of_note(long subject, int operation) { return slot_count + mix(subject * 4099 + operation) % NOTES; }
+
 void farkas_note(long subject) {
-  unsigned goal = slot_count + mix(subject * 4099 + current_operation) % NOTES;
+  unsigned goal = goal_of_note(subject, current_operation);
   if (notes_wanted && !counts[goal]) hit(goal);
 }
 

@@ -62,7 +62,7 @@ struct operation {
   struct parameter parameters[MAX_PARAMETERS + 1];
   int use_count, *uses; /* among the example steps */
   /* Learnt from runs. */
-  unsigned builds, hides_effect, shows_effect, admitted, changes, observations, best_observations;
+  unsigned builds, hides_effect, shows_effect, has_example, admitted, changes, observations, best_observations;
   const struct step *successes[8];
 };
 
@@ -98,7 +98,7 @@ enum { MAX_ENTRIES = 1 << 17, MAX_FAULTS = 64 };
 /* Workers take no locks, because one may die at any time. A lost update costs only a little work. */
 static struct shared {
   long used, runs, failed_runs, work, last_gain, reached, reached_at_gain, leaking, unstable;
-  int entry_count, next_seed, next_test, next_challenger, killer_count, output_count, unpolished;
+  int entry_count, next_seed, next_test, next_example, next_challenger, killer_count, output_count, unpolished;
   struct entry *entries[MAX_ENTRIES];
   const text *outputs[256];
   struct { void *place; int cost; struct entry *entry; } faults[MAX_FAULTS];

@@ -4,8 +4,7 @@
  */
 enum { MAX_VICTIMS = 6, MAX_KILLER_COST = 900, TRIES_PER_WITNESS = 12 };
 
-/* The observations that a mutant must change, and the cost of the run that has made them. */
-static struct observations expected;
+/* The cost of the run that has made the expected observations. */
 static long expected_work;
 
 /* The mutants that the current scenario kills, and the step that reaches the first of them. */
@@ -32,15 +31,6 @@ static int run_mutant(const struct scenario *scenario, int number) {
   farkas_mutating = 0, work_limit = MAX_WORK;
   return passes;
 }
-
-static int shows_expected(void) {
-  for (int i = 0; i < expected.count; i++) {
-    if (!is_repeated(&expected.all[i], observing) && !(expected.all[i].kind == NOT_NULL && is_seen(&expected.all[i], observing))) return 0;
-  }
-  return 1;
-}
-
-static void expect_last_run(void) { memcpy(&expected, observing, (byte *)&observing->all[observing->count] - (byte *)observing); }
 
 /* Notes which mutants a scenario reaches. With `checked`, the last run has the checks of its test. */
 static int reach_mutants(const struct scenario *scenario, int checked) {
@@ -119,10 +109,12 @@ static void add_killer(struct scenario *scenario) {
   if (!confirm_victims(scenario)) return;
   still_holds = kills_victims, shrink_limit = unshared_work + 12 * WORK_PER_PICK;
   shrink_steps(scenario);
+  simplify_objects(scenario);
   for (int at = scenario->count - 1; at >= 0; at--) shrink_arguments(scenario, at);
+  shrink_steps(scenario);
   if (!ignores_addresses(scenario) || !confirm_victims(scenario) || !is_stable(scenario)) return;
   for (int i = 0; i < victim_count; i++) mutants[victims[i]].is_killed = 1;
-  print_test(scenario, MIN(victim_step, scenario->count - 1), test_count + NEXT(shared->killer_count));
+  print_test(scenario, MIN(victim_step, scenario->count - 1), test_count + operation_count + NEXT(shared->killer_count), 0);
   struct entry *entry = pack(scenario);
   entry->cost = cost_of(scenario);
   challenge(scenario, entry);

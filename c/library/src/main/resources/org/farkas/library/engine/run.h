@@ -14,7 +14,12 @@ int farkas_observing;
 static struct effect {
   int allocations, callbacks, failed, frees, changes_state;
   long work;
+  int has_result; /* one that is not zero, NULL or empty */
+  word result;
 } effects[MAX_STEPS];
+
+/* The step that only repeats its result of the last run, and does nothing else; or -1. */
+static int idle_step = -1;
 
 /* The arguments of the current step. */
 static word values[MAX_PARAMETERS];
@@ -144,6 +149,7 @@ static __attribute__((noinline)) void paint_stack(void) {
 /* Returns whether all repetitions have the same result. */
 static int call(struct step *step, word *result) {
   int same = 1;
+  if (run.step == idle_step) return *result = effects[run.step].result, farkas_extra.thrown = 0, 1;
   for (int i = 0; i < step->times; i++) {
     word before = *result;
     FOR_PARAMETERS(step) {
@@ -255,12 +261,12 @@ static void run_step(struct step *step) {
   if (layout.descends) run_threads();
   int injected = failing_allocation > allocated && failing_allocation <= allocations;
   effects[run.step] = (struct effect){allocations - allocated, callbacks - farkas_callback_countdown, failed, freed_blocks > freed,
-      learns_purity && state != state_hash(old_blocks), run.work - work};
+      learns_purity && state != state_hash(old_blocks), run.work - work, result.number != 0 && same && !farkas_extra.is_empty, result};
   run.failures += failed;
   update_objects(step, result, failed || injected, freed_blocks > freed);
   take_result(step, result, same);
   if (!failed) measure_outputs(step, objects + old_objects);
-  if (!failed) farkas_note(step->operation << 8 | (RESULT + (result.number != 0 && same && !farkas_extra.is_empty)));
+  if (!failed) farkas_note(step->operation << 8 | (RESULT + effects[run.step].has_result));
   if (observing) {
     for (int i = 0; i < object_count; i++) observe_object(&objects[i], step->releases || operation->sets_up);
     const char *calls = farkas_calls();

@@ -25,6 +25,29 @@ static void shrink_steps(struct scenario *scenario) {
   }
 }
 
+/* Whether an operation makes a variable of the class that another makes, from its first arguments. */
+static int is_simpler_maker(const struct operation *simple, const struct operation *other) {
+  const struct parameter *made = &simple->parameters[RESULT];
+  int fits = made->by_value && made->type == other->parameters[RESULT].type && types[made->type].is_class && simple->count <= other->count;
+  for (int k = 0; fits && k < simple->count; k++) fits = !memcmp(&simple->parameters[k], &other->parameters[k], __builtin_offsetof(struct parameter, choice_count));
+  return fits && (simple->count < other->count || !other->parameters[RESULT].by_value);
+}
+
+/* An object of a class gets the constructor with the fewest arguments, and is a variable that the test need not delete. */
+static void simplify_objects(struct scenario *scenario) {
+  for (int at = 0; at < body_size(scenario); at++) {
+    for (int other = 0; other < operation_count && at < scenario->count; other++) {
+      if (!is_simpler_maker(&operations[other], operation_of(&scenario->steps[at]))) continue;
+      copy(&draft, scenario);
+      draft.steps[at].operation = other;
+      for (int end = draft.count - 1; end > at && draft.steps[end].releases; end--) {
+        if (draft.steps[end].arguments[draft.steps[end].releases - 1].from == draft.steps[at].id) remove_step(&draft, end);
+      }
+      accept_draft(scenario);
+    }
+  }
+}
+
 /* The steps keep their positions. */
 static int try_argument(struct scenario *scenario, int at, int k, struct argument argument) {
   copy(&draft, scenario);
@@ -70,6 +93,29 @@ static void make_printable(struct scenario *scenario, int at, int k) {
   }
 }
 
+/* A text whose characters do not matter becomes a word, in all places that have it. */
+static int use_word(struct scenario *scenario, int at, int k) {
+  static const char *const plain[] = {"alpha", "beta", "gamma", "delta", "omega", "sigma", "kappa"};
+  const struct argument old = scenario->steps[at].arguments[k];
+  const struct parameter *parameter = parameter_of(&scenario->steps[at], k);
+  const char *word = plain[(2 * at + k) % COUNT(plain)];
+  if (parameter->type != TEXT_TYPE || !is_input(parameter) || old.value) return 0;
+  for (int i = 0; i < COUNT(plain); i++) {
+    if (old.bytes == (byte *)plain[i]) return 1;
+  }
+  copy(&draft, scenario);
+  for (struct step *step = draft.steps; step < draft.steps + draft.count; step++) {
+    for (int i = 0; i < operation_of(step)->count; i++) {
+      struct argument *each = &step->arguments[i];
+      int is_same = old.size ? each->size == old.size && has_bytes(step, i) && !memcmp(each->bytes, old.bytes, old.size) : each == &draft.steps[at].arguments[k];
+      if (is_same && parameter_of(step, i)->type == TEXT_TYPE) each->bytes = (byte *)word, each->size = strlen(word);
+    }
+  }
+  if (!may_shrink() || !still_holds(&draft) || draft.count != scenario->count) return 0;
+  copy(scenario, &draft);
+  return 1;
+}
+
 static void shrink_number(struct scenario *scenario, int at, int k) {
   const struct parameter *parameter = parameter_of(&scenario->steps[at], k);
   long *value = &scenario->steps[at].arguments[k].value;
@@ -102,7 +148,8 @@ static void shrink_arguments(struct scenario *scenario, int at) {
     if ((role == CELL || (is_member && role <= REAL)) && try_value(scenario, at, k, 0)) continue;
     if (role == ANY && mode != ITEM && try_argument(scenario, at, k, (struct argument){ITEM, .value = 1 + at})) continue;
     if (is_free_number(parameter)) shrink_number(scenario, at, k);
-    if (has_bytes(step, k)) shrink_data(scenario, at, k, MAX_DATA), make_printable(scenario, at, k);
+    if (role == DATA && mode == MADE && parameter->constant && parameter->type == TEXT_TYPE) try_argument(scenario, at, k, (struct argument){.size = 1, .bytes = (byte *)"a"});
+    if (has_bytes(step, k) && !use_word(scenario, at, k)) shrink_data(scenario, at, k, MAX_DATA), make_printable(scenario, at, k);
   }
   keep_bytes(scenario);
 }

@@ -5,6 +5,8 @@ static struct test {
   struct entry *entry;
   int purpose_count, *purpose;
   struct entry *polished;
+  int is_plain;   /* whether its key step is */
+  int only_shows; /* whether it is wanted only as the first use of a function */
 } *tests, *current;
 static int test_count, allowed_flaws;
 static long polish_end;
@@ -45,7 +47,7 @@ static void add_detailed_tests(void) {
 
 static void choose_tests(void) {
   int *users = share(goal_count * sizeof(int)), count = 0;
-  tests = share(goal_count * sizeof *tests);
+  tests = share((goal_count + operation_count) * sizeof *tests);
   for (int goal = 0; goal < goal_count; goal++) {
     struct entry *entry = cheapest[goal];
     if (!entry || !is_wanted(goal) || entry->spent < 0) continue;
@@ -105,8 +107,6 @@ static int observer_at, observer_score, lacks_checks, only_result;
 static int still_observes(struct scenario *scenario) {
   return execute(scenario, FIRST) && leaked_blocks() == 0 && shown_by(scenario, observer_at, &(uint64_t){0}) >= MIN(observer_score, 10);
 }
-
-static int is_pure(const struct operation *operation) { return operation->changes * 20 <= operation->admitted; }
 
 /* Whether it takes only an object, and hands out an item, as a heap or a queue does. */
 static int gives_item(const struct operation *operation) {
@@ -233,9 +233,10 @@ static void print_steps(const struct scenario *scenario) {
   PRINT("]");
 }
 
-static void print_test(const struct scenario *scenario, int key, long order) {
+static void print_test(const struct scenario *scenario, int key, long order, int is_example) {
   print_steps(scenario);
-  PRINT(",\"order\":%ld,\"key\":%d,\"keepsBlocks\":%d,\"keepsState\":%d,\"checks\":[", order, key, live_blocks > 0, has_changed_variables());
+  PRINT(",\"order\":%ld,\"key\":%d,\"succeeds\":%d,", order, key, is_example);
+  PRINT("\"keepsBlocks\":%d,\"keepsState\":%d,\"checks\":[", live_blocks > 0, has_changed_variables());
   for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
     PRINT("%s[%d,%d,%d,%d,%d,%ld,%d,", each > observing->all ? "," : "", each->step, each->id, each->part, each->field, each->kind, each->value, each->size);
     print_bytes(each->bytes, each->kind == HAS_CHECKSUM ? 0 : each->size);
@@ -281,8 +282,10 @@ static void polish_test(long work) {
   copy(&scenario, &whole);
   still_holds = serves_purpose, allowed_flaws = run.failures + run.oddities, shrink_limit = unshared_work + work / 2;
   shrink_steps(&scenario);
+  simplify_objects(&scenario);
   for (int at = scenario.count - 1; at >= 0; at--) shrink_arguments(&scenario, at);
   shrink_steps(&scenario);
+  if (!may_shrink() && current->only_shows) return;
   if (!may_shrink()) NEXT(shared->unpolished);
   if (!is_stable(&scenario) && (copy(&scenario, &whole), !is_stable(&scenario))) return;
   int key = key_step(&scenario), has_effect = effects[key].changes_state;
@@ -302,16 +305,22 @@ static void polish_test(long work) {
   if (only_result) shrink_limit = MAX(shrink_limit, unshared_work + WORK_PER_PICK), add_observer(&scenario, key);
   only_result = 0;
   if (!ignores_addresses(&scenario) || !is_stable(&scenario)) return;
+  int is_example = shows_success(&scenario, key);
+  if ((current->only_shows && !is_example) || !is_stable(&scenario)) return;
   note_hidden_effects(&scenario);
-  print_test(&scenario, key, current - tests);
-  current->polished = pack(&scenario), current->polished->cost = cost_of(&scenario);
+  print_test(&scenario, key, current - tests, is_example);
+  operation_of(&scenario.steps[key])->has_example |= is_example;
+  struct entry *polished = pack(&scenario);
+  polished->cost = cost_of(&scenario), polished->goal_count = run.touched_count;
+  polished->goals = memcpy(share(run.touched_count * sizeof(int)), touched, run.touched_count * sizeof(int));
+  current->polished = polished, current->is_plain = is_plain(&scenario, key);
 }
 
 static void replay(void) {
   static struct scenario scenario;
   for (int next; (next = NEXT(shared->next_seed)) < seed_count;) {
     make_seed(&scenario, next);
-    if (is_stable(&scenario) && scenario.count) print_test(&scenario, 0, next);
+    if (is_stable(&scenario) && scenario.count) print_test(&scenario, 0, next, 0);
   }
 }
 

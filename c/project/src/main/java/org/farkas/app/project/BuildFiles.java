@@ -1,6 +1,8 @@
 package org.farkas.app.project;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,9 +12,11 @@ import org.farkas.app.project.build.Makefile;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.ProjectFiles;
 import org.farkas.emit.SharedRuntimeStyle;
+import org.farkas.emit.cpp.CppSuite;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.output.OutputFile;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** The files of the tests folder that all suites share. */
@@ -22,9 +26,16 @@ record BuildFiles(CProject project) {
     return OutputFile.text(ProjectLayout.TESTS + "/" + name, content, true);
   }
 
+  /** Writes the headers that suites may include. */
+  ExitStatus writeHeaders() {
+    ExitStatus status = writeHeader(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header()));
+    return project.chosen().stream().anyMatch(it -> Language.of(Path.of(it.file())) == Language.CPP)
+        ? status.and(writeHeader(text(CppSuite.SHARED_STUBS, CppSuite.sharedStubs())))
+        : status;
+  }
+
   /** Without a manifest, nothing tells an edited header from that of another version. It stays. */
-  ExitStatus writeHeader() {
-    OutputFile header = text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header());
+  private ExitStatus writeHeader(OutputFile header) {
     if (!project.files.knows(header.path())) {
       project.files.expect(header);
       if (project.files.isEdited(header.path())) {
@@ -33,6 +44,19 @@ record BuildFiles(CProject project) {
       }
     }
     return project.write(List.of(header));
+  }
+
+  private void deleteUnusedHeader() {
+    Path tests = project.layout.resolve(ProjectLayout.TESTS);
+    if (Files.exists(tests.resolve(CppSuite.SHARED_STUBS))
+        && ProjectFiles.entries(tests).stream()
+            .filter(it -> it.toString().matches(".*\\.(h|cpp)"))
+            .noneMatch(
+                it ->
+                    ProjectFiles.text(it, StandardCharsets.ISO_8859_1)
+                        .contains(CppSuite.SHARED_STUBS))) {
+      project.files.delete(ProjectLayout.TESTS + "/" + CppSuite.SHARED_STUBS);
+    }
   }
 
   /**
@@ -49,6 +73,7 @@ record BuildFiles(CProject project) {
     List<SuiteBuild> listed =
         before.stream().filter(it -> makefile.contains("\n" + it.program() + ":")).toList();
     Stream.of(true, false).flatMap(it -> files(listed, it).stream()).forEach(project.files::expect);
+    deleteUnusedHeader();
     return project.write(files(now, needed));
   }
 

@@ -295,9 +295,9 @@ public final class CProject implements Project, AutoCloseable {
 
   private ProjectJob.Outcome runJob(ProjectOptions given, Budget whole) {
 
-    // Suites are tried in the tests folder, so the header must be there first.
+    // Suites are tried in the tests folder, so the headers must be there first.
     ExitStatus header =
-        options.writesSuites() ? new BuildFiles(this).writeHeader() : ExitStatus.DECIDED;
+        options.writesSuites() ? new BuildFiles(this).writeHeaders() : ExitStatus.DECIDED;
     long startMillis = whole.nowMillis();
     libraries = ProjectLibraries.run(this, libraryOptions, given, whole);
     measured =

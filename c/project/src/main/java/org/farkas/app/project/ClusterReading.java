@@ -1,5 +1,6 @@
 package org.farkas.app.project;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +17,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.json.RecordJson;
 import org.farkas.emit.SharedRuntimeStyle;
+import org.farkas.emit.cpp.CppSuite;
 import org.farkas.job.project.Cluster;
 import org.jspecify.annotations.NullMarked;
 
@@ -68,6 +70,9 @@ final class ClusterReading {
     }
     List<Path> all = new ArrayList<>(files.all());
     all.add(layout.resolve(ProjectLayout.TESTS).resolve(SharedRuntimeStyle.HEADER));
+    Optional.of(layout.resolve(ProjectLayout.TESTS).resolve(CppSuite.SHARED_STUBS))
+        .filter(Files::exists)
+        .ifPresent(all::add);
     all.add(Path.of(project.shared().fileList()));
     return all;
   }

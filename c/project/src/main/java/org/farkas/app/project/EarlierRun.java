@@ -71,7 +71,9 @@ final class EarlierRun {
         .ifPresent(
             it ->
                 project.user.note(
-                    it.module().header().suiteFiles().getFirst() + " " + it.outcome().problem()));
+                    it.module().build().orElseThrow().parts().getFirst().source()
+                        + " "
+                        + it.outcome().problem()));
     return run;
   }
 

@@ -123,8 +123,8 @@ final class ModuleStore {
   private List<String> committedPaths() {
     return Stream.concat(
             build.stream()
-                .flatMap(it -> it.ownParts().stream())
-                .map(it -> ProjectLayout.TESTS + "/" + it.source()),
+                .flatMap(it -> it.ownFiles(layout.resolve(ProjectLayout.TESTS)).stream())
+                .map(it -> ProjectLayout.TESTS + "/" + it),
             Stream.of(RecordFile.path(source.name())))
         .toList();
   }

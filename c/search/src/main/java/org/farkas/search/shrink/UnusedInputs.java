@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -27,6 +28,13 @@ public final class UnusedInputs {
   /** Whether inputs are so long that clearing pays even after the budget has ended. */
   public static boolean isBulky(InputVector inputs) {
     return values(inputs) > MANY_VALUES;
+  }
+
+  /** Whether a pointer leads to several structures only because their number is a guess. */
+  public static boolean hasSpareStructures(InputVector inputs) {
+    return inputs.layout().objects().stream()
+        .anyMatch(
+            it -> it.guessedCount() && it.count() > 1 && it.elementType() instanceof CType.Record);
   }
 
   /** Roughly how many values in memory a test must set. */

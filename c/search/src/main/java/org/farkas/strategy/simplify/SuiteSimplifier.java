@@ -47,7 +47,6 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.Played;
-import org.farkas.testcase.cpp.CppObstacles;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceReader;
@@ -122,12 +121,10 @@ public final class SuiteSimplifier {
   private long tracedWords;
 
   private final StubFailures failures;
-  private final Purposes<Object> purposes = new Purposes<>();
+  private final Examples examples;
 
-  /** The numbers of the tests that keep only their purposes, and all that these show. */
-  private final Set<Integer> examples = new HashSet<>();
-
-  private final Set<Object> shownByExamples = new HashSet<>();
+  /** Whether each test gets rows for the stubs that fail in it. */
+  private boolean statesFailures;
 
   private SuiteSimplifier(
       UnitTask task, StrategyResult found, int tests, Budget budget, boolean reserved) {
@@ -135,6 +132,7 @@ public final class SuiteSimplifier {
     this.budget = budget.slice(MAX_MILLIS);
     this.machine = task.machine();
     this.failures = new StubFailures(task.module(), task.source());
+    this.examples = new Examples(task.source(), this::relevant);
     this.reader = new TraceReader(task.source());
     this.mutants = new BoundaryMutants(task.with(this.budget));
     this.plain = new PlainValues(task.options());
@@ -191,9 +189,10 @@ public final class SuiteSimplifier {
     SuiteSimplifier simplifier =
         new SuiteSimplifier(task, found, kept.size() + found.findings().size(), budget, reserved);
     if (keeps == Keeps.PURPOSE) {
+      simplifier.statesFailures = true;
       found.candidates().stream()
-          .filter(it -> kept.contains(it.number()) && simplifier.isExample(it))
-          .forEach(simplifier::takeExample);
+          .filter(it -> kept.contains(it.number()))
+          .forEach(simplifier.examples::offer);
     }
     // The rank of a finding depends on its inputs.
     List<Finding> findings = found.findings().stream().map(simplifier::finding).toList();
@@ -204,39 +203,6 @@ public final class SuiteSimplifier {
     return found.with(candidates, findings, simplifier.mismatches);
   }
 
-  /** Whether any suite can hold a test, so that it may stand for others. */
-  private boolean isExample(Candidate test) {
-    return test.clean()
-        && test.faithful()
-        && test.run().undefinedOperations() == 0
-        && test.run().end().equals(RunEnd.RETURNED)
-        && !Played.isIn(test.inputs(), task.source())
-        && !test.inputs().kind().readsVolatile()
-        && CppObstacles.of(test.inputs(), test.run()).isEmpty();
-  }
-
-  private void takeExample(Candidate test) {
-    Set<Object> shown = relevant(test.usable()).all();
-    examples.add(test.number());
-    shownByExamples.addAll(shown);
-    purposes.put(test.number(), shown);
-  }
-
-  private Predicate<Observations> toShow(Candidate test) {
-    if (!examples.contains(test.number())) {
-      return relevant(test.usable())::equals;
-    }
-    // A test that the suite needs for something else keeps its path.
-    Set<Object> purpose =
-        Optional.of(purposes.of(test.number()))
-            .filter(it -> !it.isEmpty())
-            .orElseGet(() -> relevant(test.usable()).all());
-    return seen -> {
-      Set<Object> all = seen.all();
-      return all.containsAll(purpose) && shownByExamples.containsAll(all);
-    };
-  }
-
   private void beginTest() {
     reserve = budget.ofWork(reserveMillis);
     share = budget.slice(1 + 2 * budget.remainingMillis() / Math.max(2, waiting--));
@@ -245,16 +211,14 @@ public final class SuiteSimplifier {
 
   private Candidate simpler(Candidate before) {
     Candidate after = candidate(before);
-    if (examples.contains(after.number())) {
-      purposes.put(after.number(), relevant(after.usable()).all());
-    }
+    examples.changed(after);
     return after;
   }
 
   private Candidate candidate(Candidate before) {
     beginTest();
     boolean endless = before.run().end().kind() == RunEnd.Kind.TIMEOUT; // nothing to compare with
-    boolean example = examples.contains(before.number());
+    boolean example = statesFailures && before.clean();
     int failing = failures.count(before.inputs(), before.run().stubCalls());
     if (endless
         || (!before.clean() && before.run().undefinedOperations() > 0)
@@ -269,7 +233,7 @@ public final class SuiteSimplifier {
     Essence first =
         new Essence(
             old.end(),
-            toShow(before),
+            examples.toShow(before),
             task.ledger().items().stream()
                 .filter(each -> task.ledger().prefers(each, before.number()))
                 .toList(),
@@ -438,7 +402,7 @@ public final class SuiteSimplifier {
         && !Played.isIn(inputs, task.source())
         && (task.function().cpp().isPresent()
             ? !UnusedInputs.isBulky(inputs)
-            : UnusedInputs.values(inputs) == 0);
+            : UnusedInputs.values(inputs) == 0 && !UnusedInputs.hasSpareStructures(inputs));
   }
 
   private static boolean isDense(InputVector inputs) {

@@ -16,6 +16,7 @@ import org.farkas.search.shrink.DistinctNumbers.Group;
 import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.CType;
+import org.farkas.source.CppStub;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -125,7 +126,9 @@ final class DistinctValues {
   private static long addresses(Baseline test) {
     Stream<ObjectValue> passed =
         test.calls().stream()
-            .filter(call -> StubNames.isPointerStub(call.function()))
+            .filter(
+                call ->
+                    StubNames.isPointerStub(call.function()) || CppStub.isCallback(call.function()))
             .flatMap(call -> call.values().values().stream())
             .map(ObservedCall.Contents::value);
     return Stream.concat(

@@ -1,6 +1,9 @@
 package org.farkas.emit.cpp;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
+import org.farkas.plan.Check;
 import org.farkas.plan.StubRole;
 import org.farkas.plan.TestPlan;
 import org.farkas.source.CppStub;
@@ -70,6 +74,28 @@ record CheckedStubs(
     return lines;
   }
 
+  /**
+   * The commands among some stubs in the order of the unit's first calls, if the plan checks that.
+   * The recording tells these calls from those of the set-up and of destructors.
+   */
+  List<CppStub> order(Collection<CppStub> stubs) {
+    Map<String, CppStub> commands = new HashMap<>();
+    stubs.stream().filter(this::isCounted).forEach(it -> commands.put(it.symbol(), it));
+    Map<String, Integer> made = new HashMap<>();
+    List<CppStub> order = new ArrayList<>();
+    for (String symbol :
+        plan.checks(Check.Order.class).flatMap(it -> it.first().stream()).toList()) {
+      int own = made.merge(symbol, 1, Integer::sum) - recording.earlierCalls(symbol);
+      if (commands.containsKey(symbol) && own > 0 && own <= recording.calls(symbol).orElse(0)) {
+        order.add(commands.get(symbol));
+      }
+    }
+    boolean whole =
+        commands.values().stream()
+            .allMatch(it -> Collections.frequency(order, it) == calls(it).orElse(-1));
+    return whole && order.stream().distinct().count() > 1 ? order : List.of();
+  }
+
   /** The statements of some checks. The stubs that must not be called share one. */
   List<String> statements(Map<CppStub, List<String>> byStub) {
     List<String> lines = new ArrayList<>();
@@ -81,6 +107,10 @@ record CheckedStubs(
             absent.add(plans.name(stub));
           }
         });
+    List<String> order = order(byStub.keySet()).stream().map(plans::name).toList();
+    if (!order.isEmpty()) {
+      lines.add(CppValues.wrapped("EXPECT_ORDER(", order, ");"));
+    }
     if (!absent.isEmpty()) {
       lines.add(CppValues.wrapped("EXPECT_NOT_CALLED(", absent, ");"));
     }

@@ -3,6 +3,7 @@ package org.farkas.emit.cpp;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,10 @@ import org.farkas.emit.cpp.values.CatchChecks;
 import org.farkas.emit.cpp.values.PrivateAccess;
 import org.farkas.emit.cpp.values.TableCells;
 import org.farkas.emit.request.AccessHooks;
+import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.request.PinnedValues;
+import org.farkas.emit.request.PinnedValues.Pin;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
 import org.farkas.emit.syntax.Helper;
@@ -29,6 +33,7 @@ import org.farkas.source.CppEntry;
 import org.farkas.source.CppStub;
 import org.farkas.source.cpp.CppDoubles;
 import org.farkas.source.cpp.CppMock;
+import org.farkas.source.tree.Expression;
 import org.farkas.source.tree.Printer;
 import org.farkas.source.tree.Statement;
 
@@ -44,6 +49,7 @@ public record CppSuite(
     CppDoubles doubles,
     StubVariables variables,
     Workarounds workarounds,
+    PinnedValues pinned,
     List<CppTestBody> tests) {
   /** The macros of a suite that the source may define, too. */
   public static final Pattern OWN_MACRO =
@@ -51,6 +57,9 @@ public record CppSuite(
 
   /** The part of a suite that lets tests read private members. */
   public static final String ACCESSORS = "accessors";
+
+  /** The header with the classes that the stubs of all suites of a project use. */
+  public static final String SHARED_STUBS = "farkas_stubs.h";
 
   private static final int EARLY_TESTS = 4;
   private static final String WAIT = "#include <sys/wait.h>\n";
@@ -256,10 +265,16 @@ public record CppSuite(
     Set<String> used = new HashSet<>();
     Set<String> mocked = new TreeSet<>();
     TestTables tables = new TestTables(subject.macros()::contains);
+    IdentityHashMap<EmissionTest, List<Pin>> pins = pins(texts);
     for (int i = 0; i < tests.size(); i++) {
       CppTestBody test = tests.get(i);
       List<Statement> lines =
-          Statement.expand(texts.get(i).lines(), it -> shared.applied(aliases.applied(it)));
+          new ArrayList<>(
+              Statement.expand(texts.get(i).lines(), it -> shared.applied(aliases.applied(it))));
+      // A test that uses variables runs in a process of its own, so it finds their initial values.
+      for (Pin pin : pins.getOrDefault(test.test(), List.of())) {
+        lines.add(pin.isVariable() ? 0 : lines.size(), check(pin));
+      }
       String comments =
           texts.get(i).comments().stream().map(CppPreface::comment).collect(Collectors.joining());
       boolean joins = lines.size() > 1 && !Character.isDigit(test.test().id().charAt(0));
@@ -286,13 +301,39 @@ public record CppSuite(
     return new Bodies(out.toString(), used, mocked.stream().map(mocks::get).toList());
   }
 
+  /** A test pins only what it names anyway, so the name is known to be accessible. */
+  private IdentityHashMap<EmissionTest, List<Pin>> pins(List<SuiteStatements.Text> texts) {
+    List<EmissionTest> all = tests.stream().map(CppTestBody::test).toList();
+    IdentityHashMap<EmissionTest, List<Statement>> lines = new IdentityHashMap<>();
+    all.forEach(it -> lines.put(it, texts.get(lines.size()).lines()));
+    return tests.isEmpty()
+        ? new IdentityHashMap<>()
+        : pinned.byFirstTest(
+            tests.getFirst().scenario().context.source(),
+            all,
+            (test, name) ->
+                wordsOf(lines.getOrDefault(test, List.of()))
+                    .containsAll(List.of(name.split("::", -1))));
+  }
+
+  private static Set<String> wordsOf(List<Statement> lines) {
+    return lines.stream()
+        .flatMap(Statement::flat)
+        .flatMap(Statement::expressions)
+        .flatMap(TreeWords::of)
+        .collect(Collectors.toSet());
+  }
+
+  /** A qualified name may be that of a scoped enumerator, or of a member without a definition. */
+  private static Statement check(Pin pin) {
+    String value = pin.name().contains("::") ? "static_cast<long>(" + pin.name() + ")" : pin.name();
+    return new Statement.Check(
+        "EXPECT_EQ", Expression.texts(List.of(value, pin.value().toString())));
+  }
+
   /** The definitions that the tests need to read private members. */
   private String accessors(List<Statement> all) {
-    Set<String> words =
-        all.stream()
-            .flatMap(Statement::expressions)
-            .flatMap(TreeWords::of)
-            .collect(Collectors.toSet());
+    Set<String> words = wordsOf(all);
     return tests.isEmpty()
         ? ""
         : PrivateAccess.all(observers()).stream()
@@ -317,6 +358,17 @@ public record CppSuite(
                 + resource("accesses.cpp")
                     .replace("${hooks}", OwnNames.resolve(Helper.ACCESSES.text(), Set.of()))
             : "");
+  }
+
+  /** The contents of {@link #SHARED_STUBS}. */
+  public static String sharedStubs() {
+    return "/* What the stubs of the C++ suites in this folder share, written by Farkas. */\n"
+        + resource("stubs.cpp");
+  }
+
+  /** The text of a suite that takes that part from the header. */
+  public static String withSharedStubs(String text) {
+    return text.replace(resource("stubs.cpp").strip(), "#include \"" + SHARED_STUBS + "\"");
   }
 
   public static String resource(String name) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.source.CppStub;
 import org.farkas.source.cpp.CppMock;
 import org.farkas.source.tree.Expression;
@@ -41,6 +42,16 @@ record MockExpectations(List<Statement> early, List<Statement> beforeUnit, boole
         .ofCalls()
         .flatMap(
             all -> checked ? writer.checked(test, stub, all) : Optional.of(writer.planned(all)));
+  }
+
+  /** A block in which expectations must be met in order. It takes in the blocks among them. */
+  static Statement sequence(List<Statement> expectations) {
+    Statement start = Statement.line("testing::InSequence order;");
+    return new Block(
+        Stream.concat(
+                Stream.of(start),
+                expectations.stream().flatMap(Statement::flat).filter(it -> !it.equals(start)))
+            .toList());
   }
 
   private record Writer(String object, MockMatchers matchers, Expression byDefault) {
@@ -108,8 +119,7 @@ record MockExpectations(List<Statement> early, List<Statement> beforeUnit, boole
       if (lines.size() <= 1) {
         return lines.isEmpty() ? List.of(expect(matchers.any(), ".Times(0)", List.of())) : lines;
       }
-      lines.addFirst(Statement.line("testing::InSequence order;"));
-      return List.of(new Block(lines));
+      return List.of(sequence(lines));
     }
 
     /** Each list of arguments occurs, in any order and however often. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.farkas.source.CppStub;
 import org.farkas.source.cpp.CppMock;
 import org.farkas.source.tree.Expression.Text;
@@ -60,7 +61,7 @@ final class MockedFakes {
     boolean owned = !place.type().equals(fake);
     String object = place.name() + (owned ? "_mock" : "");
     List<Statement> early = new ArrayList<>();
-    List<Statement> before = new ArrayList<>();
+    Map<CppStub, List<Statement>> expected = new LinkedHashMap<>();
     boolean verifies = false;
     for (CppStub stub : test.context.stubs()) {
       CppMock.Method method = mock.methods().get(stub.symbol());
@@ -71,10 +72,14 @@ final class MockedFakes {
           return;
         }
         early.addAll(own.get().early());
-        before.addAll(own.get().beforeUnit());
+        expected.put(stub, own.get().beforeUnit());
         verifies |= own.get().verifies();
       }
     }
+    List<Statement> before =
+        inOrder(
+            expected,
+            test.checkedStubs.order(expected.keySet().stream().filter(checked::contains).toList()));
     if (owned && !(early.isEmpty() && before.isEmpty())) {
       early.addFirst(
           Statement.line(
@@ -87,6 +92,28 @@ final class MockedFakes {
     types.put(fake.code(), new Text(type));
     following.put(place, early);
     beforeUnit.addAll(before);
+  }
+
+  /** One sequence holds the expectations of commands, unless their calls take turns. */
+  private static List<Statement> inOrder(
+      Map<CppStub, List<Statement>> expected, List<CppStub> order) {
+    List<CppStub> commands = order.stream().distinct().toList();
+    long runs =
+        IntStream.range(0, order.size())
+            .filter(i -> i == 0 || !order.get(i).equals(order.get(i - 1)))
+            .count();
+    List<Statement> lines = new ArrayList<>();
+    boolean ordered = !order.isEmpty() && runs == commands.size();
+    expected.forEach(
+        (stub, own) -> lines.addAll(ordered && commands.contains(stub) ? List.of() : own));
+    if (ordered) {
+      lines.add(
+          MockExpectations.sequence(
+              commands.stream()
+                  .flatMap(it -> expected.getOrDefault(it, List.of()).stream())
+                  .toList()));
+    }
+    return lines;
   }
 
   boolean replaces(CppStub stub) {

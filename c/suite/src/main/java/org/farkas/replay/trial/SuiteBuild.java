@@ -1,5 +1,6 @@
 package org.farkas.replay.trial;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -284,6 +285,31 @@ public record SuiteBuild(
   /** The files with the tests, which lie in the tests folder. The others are the user's code. */
   public List<Part> ownParts() {
     return parts.stream().filter(part -> !part.source().contains("/")).toList();
+  }
+
+  /** The header that may hold the supporting code of the first file. */
+  public String supportFile() {
+    return program + ".h";
+  }
+
+  /**
+   * The names of its own parts, and of their supporting header if the suite in a folder has one.
+   */
+  public List<String> ownFiles(Path tests) {
+    List<String> names = new ArrayList<>(ownParts().stream().map(Part::source).toList());
+    if (!names.isEmpty()
+        && (Files.isRegularFile(tests.resolve(supportFile()))
+            ? !Files.exists(tests.resolve(names.getFirst())) || includesSupport(tests)
+            : includesSupport(tests))) {
+      names.add(supportFile());
+    }
+    return names;
+  }
+
+  private boolean includesSupport(Path tests) {
+    return ProjectFiles.text(
+            tests.resolve(ownParts().getFirst().source()), StandardCharsets.ISO_8859_1)
+        .contains('"' + supportFile() + '"');
   }
 
   /** The same with the libraries of another build too. */

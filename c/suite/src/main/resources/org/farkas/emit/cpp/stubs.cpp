@@ -56,6 +56,7 @@ using farkas_calls = std::vector<farkas_arguments>;
 #define EXPECT_FIRST_CALLS(stub, ...) EXPECT_EQ(stub.first_calls(farkas_calls{__VA_ARGS__}.size()), (farkas_calls{__VA_ARGS__}))
 #define EXPECT_CALLED_ONCE(stub, ...) EXPECT_EQ(stub.first_calls(stub.calls()), farkas_calls(1, farkas_arguments{__VA_ARGS__}))
 #define EXPECT_CALLED_WITH(stub, ...) EXPECT_TRUE(stub.called_with(farkas_arguments{__VA_ARGS__}))
+#define EXPECT_ORDER(...) EXPECT_EQ(farkas_order(#__VA_ARGS__, {__VA_ARGS__}), std::string(#__VA_ARGS__))
 #define EXPECT_NOT_CALLED(...) EXPECT_EQ(farkas_sum_of_calls(__VA_ARGS__), 0u)
 
 /* Checks ignore the calls before the end of a test's set-up. */
@@ -67,6 +68,7 @@ static struct farkas_stubs *farkas_running;
 struct farkas_stubs {
   struct reset { void *stub; void (*run)(void *); };
   std::vector<reset> resets;
+  std::vector<std::pair<const void *, unsigned>> order; /* the stub and the phase of each call */
   farkas_stubs() { farkas_running = this; }
   ~farkas_stubs() {
     farkas_running = nullptr;
@@ -108,6 +110,7 @@ template <typename Result = farkas_nothing> class farkas_stub {
     if (own.phase != farkas_phase) own.log.clear();
     own.phase = farkas_phase;
     own.log.push_back(given);
+    farkas_running->order.push_back({this, farkas_phase});
     for (const effect &each : own.effects) {
       if (each.call != number) continue;
       if (each.action) { each.action(); continue; }
@@ -136,6 +139,22 @@ template <typename Result = farkas_nothing> class farkas_stub {
 
 template <typename Result> Result farkas_call(farkas_stub<Result> &stub, const farkas_arguments &arguments) {
   return farkas_running ? stub.call(arguments) : Result();
+}
+
+/* The names of some stubs in the order of their calls. `names` lists the stubs too. */
+struct farkas_place {
+  const void *stub;
+  template <typename Result> farkas_place(const farkas_stub<Result> &own) : stub(&own) {}
+};
+inline std::string farkas_order(const std::string &names, const std::vector<farkas_place> &stubs) {
+  std::string all;
+  for (const auto &call : farkas_running->order) {
+    std::size_t start = 0, i = 0;
+    for (; i < stubs.size() && stubs[i].stub != call.first; i++) start = names.find(", ", start) + 2;
+    if (i == stubs.size() || call.second != farkas_phase) continue;
+    all += (all.empty() ? "" : ", ") + names.substr(start, names.find(", ", start) - start);
+  }
+  return all;
 }
 inline std::size_t farkas_sum_of_calls() { return 0; }
 template <typename Stub, typename... Others> std::size_t farkas_sum_of_calls(const Stub &stub, const Others &...others) {

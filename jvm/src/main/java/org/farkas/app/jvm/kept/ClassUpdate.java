@@ -72,12 +72,16 @@ public final class ClassUpdate {
                 }
               });
     }
-    if (kept.polishes()) {
-      kept.giveWayTo(found, goals);
-    }
+    List<String> replaced = kept.polishes() ? kept.giveWayTo(found, goals) : List.of();
     BitSet gap = kept.gap(goals);
     kept.classes.forEach(it -> choose(it, found, origins, killers, gap));
     Suite suite = tried(found);
+    if (!replaced.isEmpty() && !covered(kept.ran).stream().allMatch(covered(suite)::get)) {
+      // Some new tests have failed in the merged suite, so the old ones stay.
+      kept.classes.getFirst().removed.removeAll(replaced);
+      added.values().forEach(List::clear);
+      suite = tried(found);
+    }
     kept.latest = suite;
     ClassFiles files = kept.files.copy();
     List<String> notes =
@@ -95,6 +99,15 @@ public final class ClassUpdate {
                 .toList());
     kept.classes.forEach(it -> it.store(merged(it), added(it), kept.types, files));
     return new Result(suite, files, Stream.concat(notes.stream(), lost.stream()).toList());
+  }
+
+  private BitSet covered(Suite suite) {
+    BitSet covered = new BitSet();
+    suite.tests().stream()
+        .filter(it -> !it.failed() && !it.showsFault())
+        .forEach(it -> covered.or(it.covered()));
+    covered.and(goals.targets());
+    return covered;
   }
 
   /** Takes the tests that replace one, cover a part of the gap, or show a new fault. */

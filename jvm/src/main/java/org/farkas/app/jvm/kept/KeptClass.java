@@ -296,17 +296,19 @@ public final class KeptClass {
     return options.policy().polish() && exists() && changes.isEmpty() && isWritten();
   }
 
-  /** Removes the unedited tests that cover nothing beyond some new ones. */
-  void giveWayTo(Suite found, Goals goals) {
+  /** Removes the unedited tests that cover nothing beyond some new ones, and returns them. */
+  List<String> giveWayTo(Suite found, Goals goals) {
     TestClass suite = classes.getFirst();
     BitSet left = (BitSet) goals.targets().clone();
     found.tests().stream().filter(it -> !it.showsFault()).forEach(it -> left.andNot(it.covered()));
-    staying()
-        .filter(it -> it.path().equals(suite.path) && !it.covered().intersects(left))
-        .map(Suite.Test::method)
-        .filter(it -> !suite.team.tests().contains(it) && !found.tests().isEmpty())
-        .toList()
-        .forEach(suite.removed::add);
+    List<String> old =
+        staying()
+            .filter(it -> it.path().equals(suite.path) && !it.covered().intersects(left))
+            .map(Suite.Test::method)
+            .filter(it -> !suite.team.tests().contains(it) && !found.tests().isEmpty())
+            .toList();
+    suite.removed.addAll(old);
+    return old;
   }
 
   /** Whether the class has committed files. */

@@ -193,7 +193,7 @@ public final class SuiteMerge {
         stays =
             keepsSupport
                 && list.isEmpty()
-                && !piece.key().startsWith("# include \"")
+                && !piece.key().matches("# include \"(?!farkas_stubs\\.h).*")
                 && !redefined.contains(piece.key())
                 && !redefined.contains(piece.name());
       }

@@ -198,9 +198,10 @@ final class CallEffects {
         || offset + type.sizeBytes() > returned.sizeBytes()) {
       return Optional.empty();
     }
-    if (type instanceof CType.Pointer) {
+    if (type instanceof CType.Pointer pointer) {
       PointerTarget target = returned.targetAt(offset);
-      return Optional.of(target instanceof PointerTarget.Null ? "returns NULL" : "returns pointer");
+      String what = pointer.pointee().isChar() ? "text" : "pointer";
+      return Optional.of("returns " + (target instanceof PointerTarget.Null ? "NULL" : what));
     }
     return InputFacts.spelled(type, returned, offset * Byte.SIZE, bitsOf(type), spelling)
         .map(value -> "returns " + value);

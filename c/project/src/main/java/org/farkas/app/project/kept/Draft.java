@@ -10,17 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.SuiteMerge;
 import org.farkas.app.committed.text.SuiteText;
+import org.farkas.app.committed.text.SupportFile;
 import org.farkas.app.delivery.TriedSuite;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
 import org.farkas.emit.board.DeviceMemory;
+import org.farkas.emit.cpp.CppSuite;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.replay.trial.SuiteBuild;
@@ -62,8 +65,28 @@ public record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
         ProjectLayout.TESTS + "/" + name, text.getBytes(StandardCharsets.ISO_8859_1), true);
   }
 
-  Draft numberedLike(SuiteText committed) {
-    return with(text.numberedLike(committed));
+  /** A freshly printed suite with the files and the names of stubs that a committed one has. */
+  Draft like(Optional<Draft> committed) {
+    return laidOutLike(committed)
+        .withText(it -> it.numberedLike(committed.map(Draft::text).orElse(it)));
+  }
+
+  private Draft withText(UnaryOperator<SuiteText> change) {
+    return with(change.apply(text));
+  }
+
+  /**
+   * A freshly printed suite with its supporting code where a committed one has it. A new suite has
+   * long code in a header, except for Unity, whose users copy single files into Ceedling.
+   */
+  public Draft laidOutLike(Optional<Draft> committed) {
+    SupportFile support = new SupportFile(build.parts().getFirst().source(), build.supportFile());
+    boolean apart =
+        committed
+            .filter(it -> !it.text.texts().isEmpty())
+            .map(it -> it.text.texts().containsKey(it.build.supportFile()))
+            .orElseGet(() -> !build.needsUnity() && support.paysFor(text));
+    return apart ? with(support.apart(text, CppSuite::withSharedStubs)) : this;
   }
 
   public Draft with(SuiteText other) {

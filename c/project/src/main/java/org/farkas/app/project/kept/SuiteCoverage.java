@@ -107,8 +107,9 @@ final class SuiteCoverage {
         text.startingTestsWith(test -> "__farkas_test(%d);".formatted(numbers.get(test))).texts();
     files.replaceAll(
         (name, each) ->
-            (name.endsWith(".c") ? "" : "extern \"C\" ")
-                + "void __farkas_test(int);\n"
+            (name.endsWith(".h")
+                    ? ""
+                    : (name.endsWith(".c") ? "" : "extern \"C\" ") + "void __farkas_test(int);\n")
                 + including(each.replaceFirst("^\u00ef\u00bb\u00bf", ""), source, held));
     return new SuiteText(files);
   }

@@ -20,6 +20,7 @@ import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.committed.text.Piece;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.store.CommittedModule;
+import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.app.run.CommittedSuite.End;
 import org.farkas.base.DebugLog;
@@ -120,7 +121,8 @@ final class SuiteReview {
         Rank.COMPILING,
         draft.stream().toList(),
         suite -> {
-          if (module.files().size() == module.header().suiteFiles().size()) {
+          if (module.files().size()
+              == module.header().suiteFiles(code.layout().resolve(ProjectLayout.TESTS)).size()) {
             team = Ownership.of(text(), record.support().isEmpty() ? stamped() : record);
           }
           End end = judged.outcome().end();
@@ -155,7 +157,7 @@ final class SuiteReview {
   private Optional<Draft> printed() {
     SequencedMap<String, Candidate> tests = cleanRuns();
     tests.keySet().retainAll(text().tests());
-    return printer(draft.map(Draft::build)).print(tests).map(it -> it.numberedLike(text()));
+    return printer(draft.map(Draft::build)).print(tests).map(it -> it.like(draft));
   }
 
   /**

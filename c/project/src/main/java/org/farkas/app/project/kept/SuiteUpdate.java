@@ -174,8 +174,7 @@ public final class SuiteUpdate {
               }
             });
     added.keySet().removeIf(it -> remarks.get(it) instanceof Remark.LeftOut);
-    Optional<Draft> draft =
-        Draft.of(fresh).map(it -> it.numberedLike(result.map(Draft::text).orElse(it.text())));
+    Optional<Draft> draft = Draft.of(fresh).map(it -> it.like(result));
     if (mutants && kept.isWritten() && draft.isPresent()) {
       List.copyOf(staying.keySet()).stream()
           .filter(it -> !draft.get().text().codeOf(it).equals(review.text().codeOf(it)))

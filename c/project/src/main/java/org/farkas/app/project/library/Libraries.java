@@ -136,8 +136,8 @@ public final class Libraries {
   static void discard(StoredLibrary stored, LibraryContext context) {
     stored
         .build()
-        .ownParts()
-        .forEach(it -> context.files().discard(ProjectLayout.TESTS + "/" + it.source()));
+        .ownFiles(context.tests())
+        .forEach(it -> context.files().discard(ProjectLayout.TESTS + "/" + it));
     context.files().discard(RecordFile.path(stored.unit()));
   }
 

@@ -190,19 +190,21 @@ final class LibraryRun {
     blockingType = left.blockingType();
   }
 
-  /** Replaces the unedited tests, unless the new ones cover less. */
+  /** Replaces the unedited tests, unless the new ones miss one of their targets. */
   private void polish(LibrarySeeds seeds, long millis, LibraryCredit credit) throws IOException {
     Draft oldSuite = suite;
     NavigableMap<String, BitSet> oldSlots = new TreeMap<>(slots);
     LibraryRecord oldRecord = record;
-    int oldOpen = open(seeds.slotsOf(_ -> true)).cardinality();
+    BitSet oldOpen = open(seeds.slotsOf(_ -> true));
     record = oldRecord.copy();
     remove(
         slots.keySet().stream()
             .filter(it -> !team.tests().contains(it) && record.scenarioOf(it).isPresent())
             .collect(Collectors.toSet()));
     search(seeds, _ -> true, _ -> true, millis, credit);
-    if (open(seeds.slotsOf(_ -> true)).cardinality() > oldOpen) {
+    BitSet lost = open(seeds.slotsOf(_ -> true));
+    lost.andNot(oldOpen);
+    if (!lost.isEmpty()) {
       suite = oldSuite;
       slots = oldSlots;
       record = oldRecord;
@@ -254,7 +256,7 @@ final class LibraryRun {
           .filter(LibraryTest::checksSomething)
           .ifPresent(it -> tests.put(name.replaceFirst("^test_", ""), it));
     }
-    Draft printed = library.print(tests);
+    Draft printed = library.print(tests).laidOutLike(Optional.of(suite));
     Set<String> again = new HashSet<>(printed.text().tests());
     Draft merged =
         suite.merged(
@@ -293,7 +295,7 @@ final class LibraryRun {
   private Set<String> judge() {
     if (stored.isEmpty()) {
       return Set.of();
-    } else if (suite.text().texts().isEmpty()) {
+    } else if (!suite.text().texts().containsKey(suite.build().parts().getFirst().source())) {
       throw LibraryProgram.failure("the file is missing");
     }
     LibraryTrial.Result result = trial.run(suite);
@@ -369,7 +371,7 @@ final class LibraryRun {
     if (tests.isEmpty()) {
       return;
     }
-    Draft printed = library.print(tests);
+    Draft printed = library.print(tests).laidOutLike(Optional.of(suite));
     Set<String> lost = new HashSet<>(printed.text().tests());
     Draft merged =
         suite.text().texts().isEmpty()

@@ -158,8 +158,10 @@ final class LibraryTrial {
             .texts();
     files.replaceAll(
         (name, each) ->
-            (name.endsWith(".c") ? CHECKED_HEAP : "extern \"C\" ")
-                + "void __farkas_test(int), __farkas_flush(void *);\n"
+            (name.endsWith(".h")
+                    ? ""
+                    : (name.endsWith(".c") ? CHECKED_HEAP : "extern \"C\" ")
+                        + "void __farkas_test(int), __farkas_flush(void *);\n")
                 + each.replaceFirst("^\u00ef\u00bb\u00bf", ""));
     return new SuiteText(files);
   }

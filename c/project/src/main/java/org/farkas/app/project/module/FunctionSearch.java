@@ -286,7 +286,10 @@ final class FunctionSearch implements SearchPasses.Unit {
       return 0;
     } else if (time.isLate()) {
       reportUnpolished();
-      return 0;
+      // Without time, tests of C only state their failures and lose what they do not use.
+      return module.has(Trait.SLOW_BUILDS)
+          ? 0
+          : time.timed(0, budget -> guarded(() -> simplify(budget, false)));
     }
     module.status(time, name + ", simplifying");
     Strategy review = Strategies.review(options.strategy(), explored);
@@ -310,7 +313,7 @@ final class FunctionSearch implements SearchPasses.Unit {
     return used
         + time.timed(
             Math.clamp(mostMillis - used, 0, FunctionSteps.SIMPLIFICATION_MILLIS),
-            budget -> guarded(() -> simplify(budget)));
+            budget -> guarded(() -> simplify(budget, true)));
   }
 
   private Stream<Candidate> rawTests() {
@@ -322,8 +325,9 @@ final class FunctionSearch implements SearchPasses.Unit {
     SuitePolicy.reportUnpolished(rawTests().filter(Candidate::clean).count(), module.user::note);
   }
 
-  private void simplify(Budget budget) {
-    boolean shortened = budget.remainingMillis() < FunctionSteps.SIMPLIFICATION_MILLIS / 2;
+  private void simplify(Budget budget, boolean reports) {
+    boolean shortened =
+        reports && budget.remainingMillis() < FunctionSteps.SIMPLIFICATION_MILLIS / 2;
     Set<Integer> raw = rawTests().map(Candidate::number).collect(Collectors.toSet());
     List<Finding> findings =
         result.findings().stream().filter(each -> !simple.contains(each.inputs())).toList();

@@ -27,7 +27,6 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.exec.stubs.StubFailures;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UnitJob;
 import org.farkas.job.output.OutputFile;
@@ -42,6 +41,7 @@ import org.farkas.report.Remark;
 import org.farkas.report.json.ResultJson;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.entry.ImpossibleValues;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -234,14 +234,23 @@ public final class ModuleRun {
     boolean complete = isComplete();
     Set<InputVector> chosen = inputsInSuite(delivered.get());
     all.forEach(each -> each.store().chosen(chosen));
-    StubFailures failures = module.engine.stubFailures();
-    TestFlaw.UNPLANNED_FAILURE.add(
-        all.stream()
-            .flatMap(each -> each.result().tests().stream())
-            .filter(it -> it.clean() && chosen.contains(it.inputs()))
-            .filter(it -> failures.unplanned(it.inputs(), it.run().stubCalls()) > 0)
-            .count());
+    all.stream()
+        .flatMap(each -> each.result().tests().stream())
+        .filter(it -> it.clean() && chosen.contains(it.inputs()))
+        .forEach(this::countFlaws);
     time.forEach(Rank.DELIVERY, all, each -> each.finish(complete));
+  }
+
+  private void countFlaws(Candidate test) {
+    if (module.engine.stubFailures().unplanned(test.inputs(), test.run().stubCalls()) > 0) {
+      TestFlaw.UNPLANNED_FAILURE.add(1);
+      DebugLog.log(
+          "%s: a stub of a test fails unplanned: %s",
+          test.inputs().layout().function(), test.run().stubCalls());
+    }
+    if (ImpossibleValues.areAccepted(test.inputs(), test.run(), module.engine.source())) {
+      TestFlaw.IMPOSSIBLE_VALUE.add(1);
+    }
   }
 
   private boolean isComplete() {

@@ -82,7 +82,7 @@ public record CommittedModule(
 
   private static Map<String, String> read(Path out, ModuleHeader header) {
     Path tests = out.resolve(ProjectLayout.TESTS);
-    return header.suiteFiles().stream()
+    return header.suiteFiles(tests).stream()
         .distinct()
         .filter(it -> Files.isRegularFile(tests.resolve(it)))
         .collect(
@@ -166,7 +166,13 @@ public record CommittedModule(
   /** Its paths in the output folder. */
   public List<String> paths() {
     return Stream.concat(
-            header.suiteFiles().stream().map(it -> ProjectLayout.TESTS + "/" + it),
+            Stream.concat(
+                    header.build().stream()
+                        .flatMap(it -> it.ownParts().stream())
+                        .map(SuiteBuild.Part::source),
+                    files.keySet().stream())
+                .distinct()
+                .map(it -> ProjectLayout.TESTS + "/" + it),
             Stream.of(RecordFile.path(name)))
         .toList();
   }

@@ -1,6 +1,7 @@
 package org.farkas.app.project.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.app.committed.SuiteRecord;
@@ -44,10 +45,7 @@ public record ModuleHeader(
   }
 
   /** The names of the suite's files in the tests folder. */
-  public List<String> suiteFiles() {
-    return build.stream()
-        .flatMap(it -> it.ownParts().stream())
-        .map(SuiteBuild.Part::source)
-        .toList();
+  public List<String> suiteFiles(Path tests) {
+    return build.stream().flatMap(it -> it.ownFiles(tests).stream()).toList();
   }
 }
