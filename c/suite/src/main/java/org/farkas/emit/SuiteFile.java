@@ -301,7 +301,7 @@ public final class SuiteFile {
     comment(test, comment);
     CodeText out = new CodeText().open("{").lines(style.first(entry));
     TestBody.write(request, test, stubs, names, watches, shared, out, !findings);
-    out.lines(pins.checksOf(test)).lines(style.last(entry));
+    out.lines(pins.checksOf(test, WordsOfText.of(out.toString()))).lines(style.last(entry));
     String head = comment + style.head(entry);
     String foot = style.foot(entry) + "\n";
     // Boards know the tests of a suite with registers by their text.

@@ -134,7 +134,8 @@ class ProjectRunTest extends ProjectFixture {
         int first(int n, ...) {
           va_list list;
           va_start(list, n);
-          int value = va_arg(list, int);
+          int value = 0;
+          do value = va_arg(list, int); while (0);
           va_end(list);
           if (value == 77) return 1;
           if (value < 0) return 2;

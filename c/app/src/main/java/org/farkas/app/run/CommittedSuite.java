@@ -72,9 +72,9 @@ public record CommittedSuite(Path tests, SuiteBuild build) {
 
   /** The same with a listener, which returns whether it takes a line of standard error. */
   public Outcome run(Budget budget, Predicate<String> listener) {
-    for (String file : build.ownFiles(tests)) {
-      if (!Files.isRegularFile(tests.resolve(file))) {
-        return Outcome.of(End.UNAVAILABLE, "cannot be run: " + file + " is missing");
+    for (SuiteBuild.Part part : build.ownParts()) {
+      if (!Files.isRegularFile(tests.resolve(part.source()))) {
+        return Outcome.of(End.UNAVAILABLE, "cannot be run: " + part.source() + " is missing");
       }
     }
     Optional<String> original = new StoredSuite(tests, tests, build).changedOriginal(build);

@@ -21,7 +21,7 @@ enum ResultSyntax {
       ".*?not ok \\d+ - [^:]*:(?<title>.*?):test_\\w+: (?<cause>.*)"),
   /** GoogleTest and cmocka. */
   BRACKETS(
-      "(?:\\[ +(?:ERROR|LINE) +] --- |(?!\\[))(.*)",
+      "(?:\\[ +(?:ERROR|LINE) +] --- |\\[  DEATH   ] |(?!\\[|Running main\\(\\)))(.*)",
       ".*\\[  SKIPPED ] (?<title>.*?)(?: \\(\\d+ ms\\))?",
       ".*\\[       OK ] (?<title>.*?)(?: \\(\\d+ ms\\))?",
       ".*\\[  FAILED  ] (?<title>.*?)(?: \\(\\d+ ms\\))?"),

@@ -166,7 +166,13 @@ final class SourceReader {
         file,
         preprocessed,
         (text, unit, original) -> {
-          FurtherArguments further = entries.further().with(new ReadArguments(unit, text).types());
+          FurtherArguments given = entries.further();
+          FurtherArguments all = given.with(new ReadArguments(unit, text).types());
+          // The end of the file may not know an inferred type.
+          FurtherArguments further =
+              all.own().equals(given.own()) || isValid(preprocessed, text, new FurtherTypes(all))
+                  ? all
+                  : given;
           return further.none()
               ? read(file, text, unit, places(unit, original), Optional.empty())
               : readWithFurther(file, preprocessed, text, original, new FurtherTypes(further));
@@ -268,7 +274,16 @@ final class SourceReader {
         "macro-conflict", "can't prevent these macros from being expanded twice: " + conflicts);
   }
 
-  /** Reads a text once more, with the types of the variable arguments behind it. */
+  private boolean isValid(Path preprocessed, String text, FurtherTypes types) throws IOException {
+    Files.writeString(preprocessed, text + types.text(), StandardCharsets.ISO_8859_1);
+    try (TranslationUnit unit = parse(preprocessed)) {
+      return unit.firstError().isEmpty();
+    } finally {
+      Files.writeString(preprocessed, text, StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  /** Reads a text once more, with the types of the variable arguments after it. */
   private ReadSource readWithFurther(
       Path file, Path preprocessed, String text, TranslationUnit original, FurtherTypes types)
       throws IOException {

@@ -69,6 +69,7 @@ int main(void) {
   if (settings.search_millis == 0) on_all_workers(replay), _exit(0);
   int restarts = on_all_workers(search), slots = 0;
   long searched = now_millis();
+  is_polishing = 1;
   choose_tests();
   long polish_millis = shortened(settings.polish_millis, test_count);
   polish_end = searched + polish_millis * 4 / 5;

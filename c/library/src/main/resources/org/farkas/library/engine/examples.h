@@ -1,5 +1,5 @@
 /* Gives each function one ordinary, successful use, and drops the tests of plain getters that other tests call. */
-enum { EXAMPLE_TRIES = 8 };
+enum { MAX_DRAFTS = 200, MAX_POLISHED = 3 };
 
 /* The index of the last call of an operation before the releases; or -1. */
 static int last_call(const struct entry *entry, const struct operation *operation) {
@@ -11,46 +11,71 @@ static int last_call(const struct entry *entry, const struct operation *operatio
   return last;
 }
 
-/* The first tries take the cheapest entries that fill an output, and the others any that calls the function. */
-static const struct entry *entry_for_example(const struct operation *operation, int try) {
+/*
+ * Makes a scenario that ends with a call. The first tries take the cheapest entries that fill an
+ * output. The others add the call to any entry, whose objects may have a state that it changes.
+ */
+static int draft_example(struct scenario *scenario, struct operation *operation, int try) {
   for (int k = 0; k < operation->count + 2; k++) {
     const struct entry *entry = cheapest[goal_of_output(operation, k < operation->count ? k : RESULT + operation->count + 1 - k)];
-    if (entry && try-- == 0) return entry;
+    if (entry && try-- == 0) return unpack(scenario, entry), scenario->count = last_call(entry, operation) + 1;
   }
-  for (int count = MIN(shared->entry_count, MAX_ENTRIES), start = below(count), i = 0; i < count; i++) {
-    const struct entry *entry = shared->entries[(start + i) % count];
-    if (entry && !entry->faults && entry->cost < FAILURE_COST && last_call(entry, operation) >= 0) return entry;
+  for (int i = 0; i < 20; i++) {
+    const struct entry *entry = pick_entry();
+    if (entry->faults || entry->cost >= FAILURE_COST || !entry->count) continue;
+    unpack(scenario, entry);
+    scenario->count = body_size(scenario);
+    if (!execute(scenario, QUICK)) continue;
+    for (int k = 0; k < MAX(operation->count, 1); k++) {
+      for (struct object *each = objects; each < objects + object_count; each++) {
+        if (operation->count && !fits(operation, &operation->parameters[k], each)) continue;
+        add_call(scenario, scenario->count, operation - operations, 0, 0);
+        return 1;
+      }
+    }
   }
   return 0;
 }
 
-/* The purpose of such a test is the path and the outputs of its last call. Returns 0 if further tries are pointless. */
-static int try_example(struct operation *operation, const struct entry *entry, long work) {
+/* Whether the last call of a scenario is worth a test. The last run is then that of the scenario with its releases. */
+static int is_promising(struct scenario *scenario, const struct operation *operation) {
+  learns_purity = 1;
+  int runs = execute(scenario, FIRST), key = scenario->count - 1;
+  learns_purity = 0;
+  if (!runs || key < 0 || operation_of(&scenario->steps[key]) != operation || !succeeds(scenario, key)) return 0;
+  int is_seen = effects[key].changes_state;
+  for (int i = 0; i < observing->count; i++) is_seen |= observing->all[i].step == key && (observing->all[i].part != RESULT || !acts(operation));
+  return (is_seen || operation->parameters[RESULT].role == OBJECT) && add_releases(scenario) && is_stable(scenario) && body_size(scenario) == key + 1;
+}
+
+/* The purpose of such a test is the path and the outputs of its last call, and that the call changes something. */
+static void add_example(struct operation *operation, long work) {
   static struct scenario scenario;
-  int key = entry ? last_call(entry, operation) : -1;
-  if (key < 0) return entry != 0;
-  unpack(&scenario, entry);
-  scenario.count = key + 1, scenario.steps[key].times = 1;
-  if (!add_releases(&scenario) || !is_stable(&scenario) || body_size(&scenario) != key + 1 || !succeeds(&scenario, key)) return 1;
-  if (is_plain(&scenario, key)) return 0;
-  *current = (struct test){pack(&scenario), 0, share(run.touched_count * sizeof(int)), .only_shows = 1};
-  for (int i = 0; i < run.touched_count; i++) {
-    if (first_steps[touched[i]] == key && !is_detail(touched[i])) current->purpose[current->purpose_count++] = touched[i];
+  for (int try = 0, polished = 0; try < MAX_DRAFTS && polished < MAX_POLISHED && unshared_work < work && !current->polished; try++) {
+    if (!draft_example(&scenario, operation, try)) continue;
+    scenario.steps[scenario.count - 1].times = 1;
+    if (!is_promising(&scenario, operation)) continue;
+    int key = body_size(&scenario) - 1;
+    if (is_plain(&scenario, key)) return;
+    *current = (struct test){pack(&scenario), 0, share(run.touched_count * sizeof(int)), .only_shows = 1};
+    current->must_change = effects[key].changes_state, current->key_id = scenario.steps[key].id;
+    for (int i = 0; i < run.touched_count; i++) {
+      if (first_steps[touched[i]] == key && !is_detail(touched[i])) current->purpose[current->purpose_count++] = touched[i];
+    }
+    polished++, polish_test(work - unshared_work);
   }
-  polish_test(work);
-  return !current->polished;
 }
 
 static void add_examples(void) {
   pid_t parent = getppid();
   for (int next; (next = NEXT(shared->next_example)) < operation_count && getppid() == parent;) {
     struct operation *operation = &operations[next];
-    long share = MAX(polish_end - now_millis(), 0) * settings.workers * WORK_PER_MILLI / (operation_count - next) * 4;
-    if (!operation->wanted || operation->purpose != CALL || !operation->admitted || operation->has_example) continue;
+    long left = MAX(polish_end - now_millis(), 0) * settings.workers * WORK_PER_MILLI;
+    int releases = 0;
+    for (int k = 0; k < operation->count; k++) releases |= operation->parameters[k].destroys;
+    if (!operation->wanted || operation->purpose != CALL || !operation->admitted || operation->has_example || releases) continue;
     current = &tests[test_count + next];
-    for (int try = 0; try < EXAMPLE_TRIES && unshared_work < share; try++) {
-      if (!try_example(operation, entry_for_example(operation, try), share - unshared_work)) break;
-    }
+    add_example(operation, left / (operation_count - next) * 4);
   }
 }
 
@@ -58,6 +83,8 @@ static void add_examples(void) {
 static void drop_plain_tests(void) {
   int *users = share(goal_count * sizeof(int)), dropped = 0;
   for (struct test *each = tests; each < tests + test_count + operation_count; each++) {
+    /* A new first use may do all that an earlier test of its function does. */
+    each->is_plain |= !each->is_example && tests[test_count + each->key_operation].polished;
     for (int i = 0; each->polished && each->polished->cost < FAILURE_COST && i < each->polished->goal_count; i++) users[each->polished->goals[i]]++;
   }
   PRINT("{\"dropped\":[");

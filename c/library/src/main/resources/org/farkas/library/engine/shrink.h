@@ -3,6 +3,7 @@
 static int (*still_holds)(struct scenario *);
 static long shrink_limit; /* of unshared_work */
 static struct scenario draft;
+static int is_polishing; /* whether the search has ended, so that looks count for more than speed */
 
 static int may_shrink(void) { return unshared_work < shrink_limit; }
 
@@ -12,11 +13,25 @@ static int accept_draft(struct scenario *scenario) {
   return 1;
 }
 
+/* Removes a step with those that take its objects, which would otherwise get other objects. */
+static int remove_with_users(struct scenario *scenario, int at) {
+  uint64_t gone = 1ul << scenario->steps[at].id;
+  copy(&draft, scenario);
+  remove_step(&draft, at);
+  for (int later = at; later < draft.count; later++) {
+    const struct step *step = &draft.steps[later];
+    int uses = 0;
+    FOR_PARAMETERS(step) uses |= step->arguments[k].mode == MADE && gone >> step->arguments[k].from & 1;
+    if (uses) gone |= 1ul << step->id, remove_step(&draft, later--);
+  }
+  return draft.count > 0 && draft.count < scenario->count - 1 && accept_draft(scenario);
+}
+
 static void shrink_steps(struct scenario *scenario) {
   for (int at = scenario->count - 1; at >= 0 && scenario->count > 1; at = MIN(at, scenario->count) - 1) {
     copy(&draft, scenario);
     remove_step(&draft, at);
-    if (accept_draft(scenario)) continue;
+    if (accept_draft(scenario) || (is_polishing && remove_with_users(scenario, at))) continue;
     for (int less = scenario->steps[at].times - 1; less > 0 && at < scenario->count; less = MIN(less, scenario->steps[at].times - 1)) {
       copy(&draft, scenario);
       draft.steps[at].times -= less;

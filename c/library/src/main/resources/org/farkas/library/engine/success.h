@@ -24,7 +24,7 @@ static int is_pure(const struct operation *operation) { return operation->change
 static int acts(const struct operation *operation) {
   int fills = 0;
   for (int k = 0; k < operation->count; k++) fills |= cheapest[goal_of_output(operation, k)] != 0;
-  return fills || !is_pure(operation);
+  return fills || !is_pure(operation) || operation->parameters[RESULT].role == NOTHING;
 }
 
 /* A zero status may mean success, but false and NULL do not. */
@@ -40,7 +40,7 @@ static int succeeds(const struct scenario *scenario, int at) {
   for (int i = 0; i < at; i++) {
     if (injects_failure(&scenario->steps[i])) return 0;
   }
-  return run.failures + run.oddities == 0 && (effects[at].has_result || !needs_result(operation_of(step)));
+  return run.failures + run.oddities == 0 && step->times == 1 && (effects[at].has_result || !needs_result(operation_of(step)));
 }
 
 /* Whether a check of the last run fails if such a step only returns its result. This makes another run. */

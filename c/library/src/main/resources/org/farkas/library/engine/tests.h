@@ -5,8 +5,10 @@ static struct test {
   struct entry *entry;
   int purpose_count, *purpose;
   struct entry *polished;
-  int is_plain;   /* whether its key step is */
+  int key_operation, is_example;
+  int is_plain;   /* whether other tests may take its place */
   int only_shows; /* whether it is wanted only as the first use of a function */
+  int must_change, key_id; /* whether the step with this id must change the state */
 } *tests, *current;
 static int test_count, allowed_flaws;
 static long polish_end;
@@ -71,7 +73,11 @@ static void choose_tests(void) {
 }
 
 static int serves_purpose(struct scenario *scenario) {
-  if (!execute(scenario, QUICK) || run.failures + run.oddities > allowed_flaws) return 0;
+  learns_purity = current->must_change;
+  int runs = execute(scenario, QUICK), changes = !current->must_change;
+  learns_purity = 0;
+  for (int at = 0; at < scenario->count; at++) changes |= scenario->steps[at].id == current->key_id && effects[at].changes_state;
+  if (!runs || !changes || run.failures + run.oddities > allowed_flaws) return 0;
   for (int i = 0; i < current->purpose_count; i++) {
     if (!counts[current->purpose[i]]) return 0;
   }
@@ -314,6 +320,7 @@ static void polish_test(long work) {
   polished->cost = cost_of(&scenario), polished->goal_count = run.touched_count;
   polished->goals = memcpy(share(run.touched_count * sizeof(int)), touched, run.touched_count * sizeof(int));
   current->polished = polished, current->is_plain = is_plain(&scenario, key);
+  current->key_operation = scenario.steps[key].operation, current->is_example = is_example;
 }
 
 static void replay(void) {

@@ -8,6 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -103,6 +105,15 @@ public final class NamedConstants {
                 ConstantUse::name,
                 use -> use.negated() ? use.value().negate() : use.value(),
                 BigInteger::max));
+  }
+
+  /** The names that the source tests for less or greater. */
+  public SortedSet<String> limits() {
+    return uses.values().stream()
+        .flatMap(Set::stream)
+        .filter(use -> use.role() == ConstantUse.Role.LIMIT && names.contains(use.name()))
+        .map(ConstantUse::name)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** The names for the values of a slot. */

@@ -1,6 +1,5 @@
 package org.farkas.app.project;
 
-import org.farkas.frontend.clang.driver.CrossTarget;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +32,7 @@ import org.farkas.base.Activity;
 import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;

@@ -30,7 +30,7 @@ public final class UnusedInputs {
     return values(inputs) > MANY_VALUES;
   }
 
-  /** Whether a pointer leads to several structures only because their number is a guess. */
+  /** Whether a pointer points to several structures only because their number is a guess. */
   public static boolean hasSpareStructures(InputVector inputs) {
     return inputs.layout().objects().stream()
         .anyMatch(

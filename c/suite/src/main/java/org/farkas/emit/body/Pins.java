@@ -1,7 +1,8 @@
 package org.farkas.emit.body;
 
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.emit.request.EmissionRequest;
@@ -15,24 +16,19 @@ import org.jspecify.annotations.NullMarked;
 /** Checks each of the {@link PinnedValues} in the first test of a suite that depends on it. */
 @NullMarked
 public final class Pins {
-  private final IdentityHashMap<EmissionTest, List<String>> checks = new IdentityHashMap<>();
+  private final EmissionRequest request;
+  private final Names fileNames;
+  private final Set<String> done = new HashSet<>();
 
   /** By the name of a variable, the function that gives its initial value. */
   private final SortedMap<String, String> getters = new TreeMap<>();
 
   public Pins(EmissionRequest request, Names fileNames) {
-    request
-        .pinned()
-        .byFirstTest(
-            request.source(),
-            request.tests(),
-            (_, name) -> !request.workarounds().macros().contains(name))
-        .forEach(
-            (test, pins) ->
-                checks.put(test, pins.stream().map(it -> check(it, fileNames)).toList()));
+    this.request = request;
+    this.fileNames = fileNames;
   }
 
-  private String check(PinnedValues.Pin pin, Names fileNames) {
+  private String check(PinnedValues.Pin pin) {
     String expression =
         pin.isVariable()
             ? getters.computeIfAbsent(pin.name(), it -> fileNames.fresh("initial_" + it)) + "()"
@@ -40,9 +36,19 @@ public final class Pins {
     return OwnNames.mark("expect_int(%s, %s);").formatted(expression, pin.value());
   }
 
-  /** The last statements of a test. */
-  public List<String> checksOf(EmissionTest test) {
-    return checks.getOrDefault(test, List.of());
+  /** The last statements of the next test, whose other statements have some words. */
+  public List<String> checksOf(EmissionTest test, Set<String> words) {
+    return request
+        .pinned()
+        .of(
+            test,
+            request.source(),
+            words::contains,
+            it -> !request.workarounds().macros().contains(it),
+            done)
+        .stream()
+        .map(this::check)
+        .toList();
   }
 
   /** The functions that remember initial values, for tests that run in one process. */

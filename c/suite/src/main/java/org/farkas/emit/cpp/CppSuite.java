@@ -3,7 +3,6 @@ package org.farkas.emit.cpp;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +18,6 @@ import org.farkas.emit.cpp.values.CatchChecks;
 import org.farkas.emit.cpp.values.PrivateAccess;
 import org.farkas.emit.cpp.values.TableCells;
 import org.farkas.emit.request.AccessHooks;
-import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.PinnedValues;
 import org.farkas.emit.request.PinnedValues.Pin;
@@ -265,14 +263,14 @@ public record CppSuite(
     Set<String> used = new HashSet<>();
     Set<String> mocked = new TreeSet<>();
     TestTables tables = new TestTables(subject.macros()::contains);
-    IdentityHashMap<EmissionTest, List<Pin>> pins = pins(texts);
+    Set<String> done = new HashSet<>();
     for (int i = 0; i < tests.size(); i++) {
       CppTestBody test = tests.get(i);
       List<Statement> lines =
           new ArrayList<>(
               Statement.expand(texts.get(i).lines(), it -> shared.applied(aliases.applied(it))));
       // A test that uses variables runs in a process of its own, so it finds their initial values.
-      for (Pin pin : pins.getOrDefault(test.test(), List.of())) {
+      for (Pin pin : pins(test, texts.get(i).lines(), done)) {
         lines.add(pin.isVariable() ? 0 : lines.size(), check(pin));
       }
       String comments =
@@ -302,18 +300,10 @@ public record CppSuite(
   }
 
   /** A test pins only what it names anyway, so the name is known to be accessible. */
-  private IdentityHashMap<EmissionTest, List<Pin>> pins(List<SuiteStatements.Text> texts) {
-    List<EmissionTest> all = tests.stream().map(CppTestBody::test).toList();
-    IdentityHashMap<EmissionTest, List<Statement>> lines = new IdentityHashMap<>();
-    all.forEach(it -> lines.put(it, texts.get(lines.size()).lines()));
-    return tests.isEmpty()
-        ? new IdentityHashMap<>()
-        : pinned.byFirstTest(
-            tests.getFirst().scenario().context.source(),
-            all,
-            (test, name) ->
-                wordsOf(lines.getOrDefault(test, List.of()))
-                    .containsAll(List.of(name.split("::", -1))));
+  private List<Pin> pins(CppTestBody test, List<Statement> lines, Set<String> done) {
+    Set<String> words = wordsOf(lines);
+    Predicate<String> named = name -> words.containsAll(List.of(name.split("::", -1)));
+    return pinned.of(test.test(), test.scenario().context.source(), named, named, done);
   }
 
   private static Set<String> wordsOf(List<Statement> lines) {

@@ -2,14 +2,11 @@ package org.farkas.emit.request;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.model.RunEnd;
 import org.farkas.source.SourceModel;
@@ -37,39 +34,48 @@ public record PinnedValues(
   }
 
   /**
-   * Gives each value to the first test that depends on it.
+   * The values that a test depends on, and no earlier one has pinned. These are the variables that
+   * it sets, the constants in its conditions, and the limits that it names.
    *
-   * @param usable whether a test can use a name
+   * @param named whether the test has a name in its statements
+   * @param usable whether it may have one
+   * @param done the names that are pinned so far; it gets the new ones
    */
-  public IdentityHashMap<EmissionTest, List<Pin>> byFirstTest(
-      SourceModel source, List<EmissionTest> tests, BiPredicate<EmissionTest, String> usable) {
-    IdentityHashMap<EmissionTest, List<Pin>> all = new IdentityHashMap<>();
-    Map<String, List<String>> bySimpleName =
-        constants.keySet().stream()
-            .sorted()
-            .collect(Collectors.groupingBy(PinnedValues::simpleName));
-    Set<String> done = new HashSet<>();
-    for (EmissionTest test : equals(NONE) ? List.<EmissionTest>of() : tests) {
-      if (test.finding().isPresent() || !test.run().end().equals(RunEnd.RETURNED)) {
-        continue;
-      }
-      List<Pin> pins = new ArrayList<>();
-      wordsOfConditions(source, test)
-          .flatMap(it -> bySimpleName.getOrDefault(it, List.of()).stream())
-          .filter(it -> usable.test(test, it) && done.add(it))
-          .forEach(it -> pins.add(new Pin(it, Objects.requireNonNull(constants.get(it)), false)));
-      for (InputObject object : test.inputs().layout().objects()) {
-        if (object.origin() instanceof InputObject.Global it
-            && initialValues.containsKey(it.irName())
-            && usable.test(test, object.name())
-            && done.add(it.irName())) {
-          pins.add(new Pin(object.name(), initialValues.get(it.irName()), true));
-        }
-      }
-      // A test that fails its trial loses these checks with those of the machine.
-      all.put(test, test.skipped().observed().isPresent() ? pins : List.of());
+  public List<Pin> of(
+      EmissionTest test,
+      SourceModel source,
+      Predicate<String> named,
+      Predicate<String> usable,
+      Set<String> done) {
+    // A test that fails its trial loses these checks with those of the machine.
+    if (equals(NONE)
+        || test.finding().isPresent()
+        || !test.run().end().equals(RunEnd.RETURNED)
+        || test.skipped().observed().isEmpty()) {
+      return List.of();
     }
-    return all;
+    List<Pin> pins = new ArrayList<>();
+    Stream.concat(
+            wordsOfConditions(source, test)
+                .distinct()
+                .flatMap(
+                    word ->
+                        constants.keySet().stream()
+                            .filter(it -> it.equals(word) || it.endsWith("::" + word))
+                            .sorted()),
+            source.constants().limits().stream()
+                .filter(it -> constants.containsKey(it) && named.test(it)))
+        .filter(it -> usable.test(it) && done.add(it))
+        .forEach(it -> pins.add(new Pin(it, Objects.requireNonNull(constants.get(it)), false)));
+    for (InputObject object : test.inputs().layout().objects()) {
+      if (object.origin() instanceof InputObject.Global it
+          && initialValues.containsKey(it.irName())
+          && usable.test(object.name())
+          && done.add(object.name())) {
+        pins.add(new Pin(object.name(), initialValues.get(it.irName()), true));
+      }
+    }
+    return pins;
   }
 
   private static Stream<String> wordsOfConditions(SourceModel source, EmissionTest test) {

@@ -297,19 +297,20 @@ public record SuiteBuild(
    */
   public List<String> ownFiles(Path tests) {
     List<String> names = new ArrayList<>(ownParts().stream().map(Part::source).toList());
-    if (!names.isEmpty()
-        && (Files.isRegularFile(tests.resolve(supportFile()))
-            ? !Files.exists(tests.resolve(names.getFirst())) || includesSupport(tests)
-            : includesSupport(tests))) {
-      names.add(supportFile());
+    Path header = tests.resolve(supportFile());
+    if (!names.isEmpty() && Files.isRegularFile(header)) {
+      Path suite = tests.resolve(names.getFirst());
+      // The team may have a header of its own with that name.
+      if (mentions(header, "written by Farkas")
+          && (!Files.exists(suite) || mentions(suite, supportFile()))) {
+        names.add(supportFile());
+      }
     }
     return names;
   }
 
-  private boolean includesSupport(Path tests) {
-    return ProjectFiles.text(
-            tests.resolve(ownParts().getFirst().source()), StandardCharsets.ISO_8859_1)
-        .contains('"' + supportFile() + '"');
+  private static boolean mentions(Path file, String text) {
+    return ProjectFiles.text(file, StandardCharsets.ISO_8859_1).contains(text);
   }
 
   /** The same with the libraries of another build too. */

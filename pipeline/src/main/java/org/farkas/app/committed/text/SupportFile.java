@@ -12,9 +12,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param suite the name of the file with the tests
  * @param name that of the header
+ * @param keepsSource whether the suite itself must include its source, as coverage on boards needs
  */
 @NullMarked
-public record SupportFile(String suite, String name) {
+public record SupportFile(String suite, String name, boolean keepsSource) {
   /** Less supporting code is no obstacle to a reader. */
   private static final int MOST_LINES_IN_SUITE = 40;
 
@@ -35,7 +36,7 @@ public record SupportFile(String suite, String name) {
     Map<String, String> texts = text.texts();
     texts.put(
         name,
-        "/* The includes, stubs and helpers of %s, written by Farkas. */\n".formatted(suite)
+        "/* The stubs and helpers of %s, written by Farkas. */\n".formatted(suite)
             + shorten.apply(Piece.join(support)).stripTrailing()
             + "\n");
     texts.put(
@@ -46,8 +47,21 @@ public record SupportFile(String suite, String name) {
     return new SuiteText(texts);
   }
 
-  private static int headLength(List<Piece> pieces) {
-    return (int) pieces.stream().limit(1).filter(it -> it.key().equals(Piece.HEADER)).count();
+  /** The pieces that stay at the top: the comment, and the paragraph that includes the source. */
+  private int headLength(List<Piece> pieces) {
+    int end = (int) pieces.stream().limit(1).filter(it -> it.key().equals(Piece.HEADER)).count();
+    for (int i = end; keepsSource && i < pieces.size(); i++) {
+      Piece piece = pieces.get(i);
+      boolean includes =
+          piece.isDirective()
+              && piece.mentions("include")
+              && piece.tokens().texts().anyMatch(it -> it.matches("\".*/.*"));
+      if (includes
+          || (i == end && i > 1 && piece.isDirective() && !piece.text().startsWith("\n"))) {
+        end = i + 1;
+      }
+    }
+    return end;
   }
 
   private List<Piece> support(SuiteText text) {

@@ -10,6 +10,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_LabelStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -47,6 +49,9 @@ public record ReadArguments(TranslationUnit unit, String text) {
           CXCursor_ConditionalOperator,
           CXCursor_BinaryOperator,
           CXCursor_UnexposedExpr);
+
+  /** Apart from {@code sizeof}, the operators whose operands may not run. */
+  private static final Pattern UNEVALUATED = Pattern.compile("typeof|_Generic|__builtin_(?!va_)");
 
   /** By the IR names of the functions. */
   public Map<String, List<String>> types() {
@@ -93,7 +98,8 @@ public record ReadArguments(TranslationUnit unit, String text) {
     List<String> types = reads.stream().flatMap(it -> typeOf(it).stream()).toList();
     boolean inOrder =
         types.stream().distinct().count() == 1
-            || reads.stream().flatMap(it -> around(it, function)).noneMatch(this::maySkip);
+            || (reads.stream().flatMap(it -> around(it, function)).noneMatch(this::maySkip)
+                && !UNEVALUATED.matcher(text).region(function.start(), function.end()).find());
     return staysHere && inOrder && types.size() == reads.size() ? types : List.of();
   }
 
@@ -106,7 +112,8 @@ public record ReadArguments(TranslationUnit unit, String text) {
 
   /** Conversions have one operand, and an assignment evaluates both. */
   private boolean maySkip(AstNode node) {
-    return CHOICES.contains(node.kind()) && node.children().size() > 1 && !Syntax.writes(node);
+    return node.kind() == CXCursor_UnaryExpr
+        || (CHOICES.contains(node.kind()) && node.children().size() > 1 && !Syntax.writes(node));
   }
 
   private static List<AstNode> calls(List<AstNode> nodes, String function) {
@@ -125,7 +132,11 @@ public record ReadArguments(TranslationUnit unit, String text) {
         switch (type) {
           case CType.Int it -> it.widthBits() >= Integer.SIZE && it.widthBits() <= Long.SIZE;
           case CType.Floating it -> it.valueBits() == Double.SIZE && it.sizeBytes() == Double.BYTES;
-          case CType.Pointer it -> !(it.pointee() instanceof CType.Function);
+          case CType.Pointer it ->
+              it.pointee() instanceof CType.Void
+                  || it.pointee() instanceof CType.Int
+                  || it.pointee() instanceof CType.Floating
+                  || it.pointee() instanceof CType.Record;
           default -> false;
         };
     return FurtherArguments.nameOf(type).filter(_ -> passable);

@@ -67,7 +67,7 @@ public record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
 
   /** A freshly printed suite with the files and the names of stubs that a committed one has. */
   Draft like(Optional<Draft> committed) {
-    return laidOutLike(committed)
+    return laidOutLike(committed, !build.parts().getFirst().cpp())
         .withText(it -> it.numberedLike(committed.map(Draft::text).orElse(it)));
   }
 
@@ -79,8 +79,9 @@ public record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
    * A freshly printed suite with its supporting code where a committed one has it. A new suite has
    * long code in a header, except for Unity, whose users copy single files into Ceedling.
    */
-  public Draft laidOutLike(Optional<Draft> committed) {
-    SupportFile support = new SupportFile(build.parts().getFirst().source(), build.supportFile());
+  public Draft laidOutLike(Optional<Draft> committed, boolean keepsSource) {
+    SupportFile support =
+        new SupportFile(build.parts().getFirst().source(), build.supportFile(), keepsSource);
     boolean apart =
         committed
             .filter(it -> !it.text.texts().isEmpty())

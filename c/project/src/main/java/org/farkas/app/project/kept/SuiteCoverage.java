@@ -102,7 +102,7 @@ final class SuiteCoverage {
     String source = fileName(program.originalFile());
     Set<String> held =
         program.userFiles().stream().map(SuiteCoverage::fileName).collect(Collectors.toSet());
-    held.removeIf(it -> it.matches("unity.*\\.h"));
+    held.removeIf(it -> it.matches("unity.*\\.h") || text.texts().containsKey(it));
     Map<String, String> files =
         text.startingTestsWith(test -> "__farkas_test(%d);".formatted(numbers.get(test))).texts();
     files.replaceAll(

@@ -256,7 +256,7 @@ final class LibraryRun {
           .filter(LibraryTest::checksSomething)
           .ifPresent(it -> tests.put(name.replaceFirst("^test_", ""), it));
     }
-    Draft printed = library.print(tests).laidOutLike(Optional.of(suite));
+    Draft printed = library.print(tests).laidOutLike(Optional.of(suite), /* keepsSource= */ false);
     Set<String> again = new HashSet<>(printed.text().tests());
     Draft merged =
         suite.merged(
@@ -371,7 +371,7 @@ final class LibraryRun {
     if (tests.isEmpty()) {
       return;
     }
-    Draft printed = library.print(tests).laidOutLike(Optional.of(suite));
+    Draft printed = library.print(tests).laidOutLike(Optional.of(suite), /* keepsSource= */ false);
     Set<String> lost = new HashSet<>(printed.text().tests());
     Draft merged =
         suite.text().texts().isEmpty()
