@@ -44,7 +44,9 @@ public final class Pins {
             test,
             request.source(),
             words::contains,
-            it -> !request.workarounds().macros().contains(it),
+            it ->
+                !request.workarounds().macros().contains(it)
+                    && !request.words().undefined().contains(it),
             done)
         .stream()
         .map(this::check)
