@@ -2,6 +2,7 @@ package org.farkas.jvm.oracle;
 
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
@@ -169,15 +170,44 @@ final class ProbeExpander {
                     .findFirst());
   }
 
-  /** A hash code may change, but an equal object must have the same one. */
+  /**
+   * A hash code may change, but an equal object must have the same one. An object with another
+   * argument shows that the code is no constant.
+   */
   private void compareWithTwin(Probe object) {
     Step step = object.step;
     if (step.operation().kind() == Messages.Kind.CONSTRUCTOR
         || (step.operation().kind() == Messages.Kind.METHOD && !step.operation().hasReceiver())) {
-      Probe twin = object.add(steps.repeated(step), Source.RESULT);
-      twin.delegates = true;
-      compareHashes(twin, step.result());
+      List<Step> twins = new ArrayList<>(List.of(steps.repeated(step)));
+      IntStream.range(0, step.arguments().size())
+          .boxed()
+          .flatMap(
+              i ->
+                  neighbour(step.arguments().get(i))
+                      .map(it -> steps.repeated(step).with(i, it))
+                      .stream())
+          .findFirst()
+          .ifPresent(twins::add);
+      for (Step each : twins) {
+        Probe twin = object.add(each, Source.RESULT);
+        twin.delegates = true;
+        compareHashes(twin, step.result());
+      }
     }
+  }
+
+  /** Another literal of the same form, which a constructor is likely to accept as well. */
+  private static Optional<Value> neighbour(Value argument) {
+    Object other =
+        switch (argument instanceof Value.Literal literal ? literal.value() : null) {
+          case Integer number -> number + 1;
+          case Long number -> number + 1;
+          case Double number -> number + 1;
+          case String text when text.matches("(?s).*[0-8A-Ya-y]") ->
+              text.substring(0, text.length() - 1) + (char) (text.charAt(text.length() - 1) + 1);
+          case null, default -> null;
+        };
+    return Optional.ofNullable(other).map(Value.Literal::new);
   }
 
   /** Whether the last call compares another object of its class, which has a hash code, with it. */
