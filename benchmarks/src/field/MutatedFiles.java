@@ -91,7 +91,7 @@ final class MutatedFiles {
             if (body.contains(mutant.start())) {
               variants
                   .append(" if (%sfield_mutant == %d) {".formatted(atRunTime, number))
-                  .append(localLabels(file, body))
+                  .append(localLabels(file, body, mutant))
                   .append(line + (named ? " \"mutant-" + number + "\"\n" : "\n"))
                   .append(text, body.start(), mutant.start())
                   .append(mutant.replacement())
@@ -126,13 +126,16 @@ final class MutatedFiles {
             Map.of("version", 0, "use-external-names", false, "roots", roots));
   }
 
-  /** Declares the labels of a body as local, because each of its copies defines them. */
-  private static String localLabels(MeasuredFile file, Region body) {
+  /**
+   * Declares the labels that a mutant leaves in a body as local, because each copy defines them.
+   */
+  private static String localLabels(MeasuredFile file, Region body, Mutant mutant) {
     List<MatchResult> tokens = file.source().tokens();
     Set<String> labels = new TreeSet<>();
     for (int i = 1; i + 1 < tokens.size(); i++) {
       MatchResult name = tokens.get(i);
       if (body.contains(name.start())
+          && (name.start() < mutant.start() || name.start() >= mutant.end())
           && tokens.get(i + 1).group().equals(":")
           && Set.of(";", "{", "}", ":").contains(tokens.get(i - 1).group())
           && !NO_LABELS.contains(name.group())

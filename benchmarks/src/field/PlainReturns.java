@@ -213,7 +213,9 @@ public final class PlainReturns {
               .filter(it -> it.getValue().programs.contains(program))
               .map(Map.Entry::getKey)
               .toList();
-      if (!reached.isEmpty()) {
+      if (!Files.exists(folder.resolve(program))) {
+        System.err.println(program + " was not built; see " + folder.resolve("make.txt"));
+      } else if (!reached.isEmpty()) {
         List<Integer> survivors = Suite.survivors(folder.resolve(program), reached);
         alive.keySet().removeIf(it -> reached.contains(it) && !survivors.contains(it));
       }

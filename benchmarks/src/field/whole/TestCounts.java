@@ -55,13 +55,13 @@ final class TestCounts {
               test returns throws reports sets gives calls prints frees changes fails runs exits
               aborts nothing memory for when after and or not to is of with without size item text
               allocation argument constructor null empty valid large negative blank present true
-              false fraction one two three four first second third new other same
+              false fraction infinite nan one two three four first second third new other same
               space tab newline return comma dot colon semicolon minus plus star slash backslash
               quote apostrophe open close paren bracket brace less greater than equals percent
               dollar hash at ampersand bar question exclamation mark underscore nul tilde caret
               backtick differs most least assign divide add subtract increment decrement insert
               extract index call operator bytes pointer point times does throw value element entry
-              zero keeps updates stores creates instance default itself agrees contents
+              zero keeps updates stores creates instance default itself agrees contents callback
               """)
           .collect(Collectors.toSet());
 
