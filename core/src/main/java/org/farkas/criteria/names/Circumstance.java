@@ -1,5 +1,6 @@
 package org.farkas.criteria.names;
 
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -8,9 +9,10 @@ import org.jspecify.annotations.NullMarked;
  * @param key names the same input in all tests of a function
  * @param subject may be empty for the only argument of a call
  * @param value from {@link Wording}, or the name of a constant
+ * @param text all of an input that is a text, whose value has only its first words; else empty
  */
 @NullMarked
-public record Circumstance(Kind kind, String key, String subject, String value) {
+public record Circumstance(Kind kind, String key, String subject, String value, String text) {
   public static final String NULL = "NULL";
   public static final String EMPTY = "empty";
 
@@ -24,6 +26,10 @@ public record Circumstance(Kind kind, String key, String subject, String value) 
     /** A member or variable, or an argument of the set-up. */
     STATE,
     EARLIER_CALL
+  }
+
+  public Circumstance(Kind kind, String key, String subject, String value) {
+    this(kind, key, subject, value, "");
   }
 
   public static Circumstance earlierCall(String function) {
@@ -54,6 +60,21 @@ public record Circumstance(Kind kind, String key, String subject, String value) 
 
   /** The same with the first word of its subject left out, if another word follows it. */
   Circumstance shorter() {
-    return new Circumstance(kind, key, Wording.withoutFirstWord(subject), value);
+    return new Circumstance(kind, key, Wording.withoutFirstWord(subject), value, text);
+  }
+
+  /** Other ways to describe a text: by a part of it, or by its size. */
+  Stream<Circumstance> details() {
+    String noun = kind == Kind.ARGUMENT && !subject.isEmpty() ? "" : "text ";
+    return text.isEmpty()
+        ? Stream.empty()
+        : Stream.concat(
+                Wording.parts(text).map(it -> "with " + it), Stream.of("of size " + text.length()))
+            .map(it -> new Circumstance(kind, key, subject, noun + it));
+  }
+
+  /** The same as a name has it. */
+  Circumstance worded() {
+    return new Circumstance(kind, key, subject, value);
   }
 }

@@ -17,15 +17,15 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Names tests by their effect and its cause: {@code returns -EINVAL for length 9}. Tests that would
- * have the same name get a circumstance or an effect in which they differ. Only a test that differs
- * from another in nothing that a name can say gets a number.
+ * have the same name get a circumstance, a part of a text or an effect in which they differ. Only a
+ * test that differs from another in nothing that a name can say gets a number.
  */
 @NullMarked
 public final class TestNames {
   /** Of the effect and the causes, as an identifier. */
   private static final int MAX_LENGTH = 60;
 
-  private static final int MAX_ROUNDS = 4;
+  private static final int MAX_ROUNDS = 6;
 
   private TestNames() {}
 
@@ -87,6 +87,11 @@ public final class TestNames {
     private final Example test;
     private final List<Circumstance> unused;
     private final List<Circumstance> causes = new ArrayList<>();
+    private final List<Circumstance> details;
+
+    /** All that a name can say of its inputs. */
+    private final Set<Circumstance> known = new HashSet<>();
+
     private String effect;
 
     Draft(int position, Example test, Explanation explanation) {
@@ -94,37 +99,55 @@ public final class TestNames {
       this.test = test;
       this.effect = test.effect();
       this.unused = new ArrayList<>(explanation.circumstances());
+      this.details = new ArrayList<>(unused.stream().flatMap(Circumstance::details).toList());
+      test.circumstances().forEach(it -> known.add(it.worded()));
+      known.addAll(details);
       List<Circumstance> wanted = List.copyOf(unused.subList(0, explanation.causes()));
       wanted.stream().filter(this::add).forEachOrdered(unused::remove);
     }
 
-    /** Adds the best circumstance that some rival lacks, or else another effect. */
+    /** Adds the best circumstance that some rival lacks, or else a detail, or another effect. */
     void tellApart(List<Draft> rivals) {
-      List<Example> others = rivals.stream().filter(it -> it != this).map(it -> it.test).toList();
+      List<Draft> others = rivals.stream().filter(it -> it != this).toList();
       Optional<Circumstance> difference =
           unused.stream()
               .filter(it -> others.isEmpty() || sharing(it, others) < others.size())
               .min(Comparator.comparing(it -> 2 * sharing(it, others) > others.size()));
       if (difference.isPresent()) {
-        unused.remove(difference.get());
-        // What all rivals have in common gives way.
-        while (!add(difference.get())) {
-          if (causes.isEmpty()) {
-            causes.add(shortest(difference.get()));
-            break;
-          }
-          causes.removeLast();
-        }
+        insert(difference.get());
+        return;
+      }
+      Optional<Circumstance> detail =
+          details.stream()
+              .filter(it -> sharing(it, others) < others.size())
+              .min(Comparator.comparingLong(it -> sharing(it, others)));
+      if (detail.isPresent()) {
+        causes.removeIf(it -> it.key().equals(detail.get().key()) && !it.text().isEmpty());
+        insert(detail.get());
       } else {
         test.effects().stream()
-            .filter(it -> !others.stream().allMatch(other -> other.effects().contains(it)))
+            .filter(it -> !others.stream().allMatch(other -> other.test.effects().contains(it)))
             .findFirst()
             .ifPresent(it -> effect = it);
       }
     }
 
-    private static long sharing(Circumstance circumstance, List<Example> others) {
-      return others.stream().filter(it -> it.circumstances().contains(circumstance)).count();
+    /** What all rivals have in common gives way. */
+    private void insert(Circumstance difference) {
+      unused.remove(difference);
+      details.remove(difference);
+      while (!add(difference)) {
+        if (causes.isEmpty()) {
+          causes.add(shortest(difference));
+          break;
+        }
+        causes.removeLast();
+      }
+    }
+
+    private static long sharing(Circumstance circumstance, List<Draft> others) {
+      Circumstance worded = circumstance.worded();
+      return others.stream().filter(it -> it.known.contains(worded)).count();
     }
 
     /** Returns whether it fits. The subject of the only cause may lose its first words. */

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,6 +18,7 @@ public final class Wording {
   public static final String VALID = "valid";
 
   private static final int MAX_TEXT_LENGTH = 24;
+  private static final int MAX_PARTS = 64;
 
   /** In a longer text, only the letters and digits make the name. */
   private static final int MAX_SPELLED_SIGNS = 3;
@@ -42,6 +44,7 @@ public final class Wording {
           "present");
 
   private static final Pattern PIECE = Pattern.compile("(?s)[A-Za-z0-9]+(?:[ _][A-Za-z0-9]+)*|.");
+  private static final Pattern PART = Pattern.compile("(?s)[A-Za-z0-9]+|.");
   private static final Pattern SHORT_NUMBER = Pattern.compile("-?\\d{1,7}(\\.\\d{1,3})?");
   private static final Pattern CONSTANT = Pattern.compile("-?[A-Z][A-Z\\d]*_[A-Z\\d_]+");
   private static final Pattern FIRST_WORD =
@@ -91,6 +94,23 @@ public final class Wording {
             .map(it -> isWord(it) ? it : sign(it.charAt(0)))
             .collect(Collectors.joining(" "));
     return text.isEmpty() ? Circumstance.EMPTY : cut(words, MAX_TEXT_LENGTH);
+  }
+
+  /** The short words and the signs of a text, and then the pairs of them. */
+  static Stream<String> parts(String text) {
+    List<String> single =
+        PART.matcher(text)
+            .results()
+            .limit(MAX_PARTS)
+            .map(MatchResult::group)
+            .map(it -> isWord(it) ? it : sign(it.charAt(0)))
+            .toList();
+    return Stream.concat(
+            single.stream(),
+            IntStream.range(1, single.size())
+                .mapToObj(i -> single.get(i - 1) + " " + single.get(i)))
+        .filter(it -> it.length() <= MAX_TEXT_LENGTH)
+        .distinct();
   }
 
   private static boolean isWord(String piece) {

@@ -114,6 +114,20 @@ class TestNamesTest {
   }
 
   @Test
+  void textsWithTheSameFirstWordsDifferInAPartOrInTheirSize() {
+    for (String text : List.of("a = [b, c];", "a = (b, c);", "a = (b, c);;", "a = (b, c);;;")) {
+      test("returns 1", new Circumstance(Kind.ARGUMENT, "line", "line", Wording.text(text), text));
+    }
+
+    assertThat(names())
+        .containsExactly(
+            "returns_1_for_line_with_open_bracket",
+            "returns_1_for_line_of_size_11",
+            "returns_1_for_line_of_size_12",
+            "returns_1_for_line_of_size_13");
+  }
+
+  @Test
   void aLongSubjectLosesItsFirstWords() {
     test(
         "returns HARBOUR_STATUS_CLOSED",

@@ -55,6 +55,7 @@ record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants con
             earlier.stream().flatMap(it -> earlierCall(test, it).stream()),
             earlier.stream()
                 .flatMap(it -> places(test, it))
+                .filter(it -> !isSharedByUnequalObjects(test, it))
                 .flatMap(it -> state(test, it).stream()),
             places(test, end)
                 .map(
@@ -77,6 +78,24 @@ record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants con
         .mapToObj(it -> new ArgumentPlace(index, it));
   }
 
+  /** What two objects have in common is not the reason why {@code equals} tells them apart. */
+  private static boolean isSharedByUnequalObjects(Sequence test, ArgumentPlace place) {
+    Step last = test.steps().getLast();
+    if (!last.operation().name().equals("equals")
+        || last.arguments().size() != 2
+        || !(last.arguments().getFirst() instanceof Value.Reference receiver)
+        || !(last.arguments().getLast() instanceof Value.Reference argument)
+        || !last.arguments().contains(test.steps().get(place.step()).result())) {
+      return false;
+    }
+    List<Value> one = test.step(receiver).arguments();
+    List<Value> other = test.step(argument).arguments();
+    return test.step(receiver).operation().equals(test.step(argument).operation())
+        && one.size() == other.size()
+        && !one.equals(other)
+        && one.get(place.position()).equals(other.get(place.position()));
+  }
+
   private Fact argument(Sequence test, ArgumentPlace place) {
     Step call = test.steps().get(place.step());
     Optional<String> constant = constant(test, place);
@@ -96,7 +115,10 @@ record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants con
             Kind.ARGUMENT,
             "argument " + place.position(),
             alone ? "" : name,
-            value.orElse(Wording.VALID)),
+            value.orElse(Wording.VALID),
+            call.arguments().get(place.position()) instanceof Value.Literal(String text)
+                ? text
+                : ""),
         place);
   }
 

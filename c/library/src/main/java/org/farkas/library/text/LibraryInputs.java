@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.criteria.names.Circumstance;
 import org.farkas.criteria.names.Circumstance.Kind;
@@ -13,6 +14,7 @@ import org.farkas.criteria.names.Wording;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Puts the inputs of a library test into words, for its name. */
 @NullMarked
@@ -79,7 +81,10 @@ record LibraryInputs(LibraryTest test) {
             (name, value) ->
                 words(value)
                     .ifPresent(
-                        it -> all.add(new Circumstance(kind, key + name, subject(name), it))));
+                        it ->
+                            all.add(
+                                new Circumstance(
+                                    kind, key + name, subject(name), it, text(value)))));
     return all.stream()
         .sorted(
             Comparator.comparing(
@@ -88,7 +93,7 @@ record LibraryInputs(LibraryTest test) {
         .map(
             it ->
                 kind == Kind.ARGUMENT && all.size() == 1 && !it.value().matches("[a-z]+|NULL")
-                    ? new Circumstance(kind, it.key(), "", it.value())
+                    ? new Circumstance(kind, it.key(), "", it.value(), it.text())
                     : it);
   }
 
@@ -108,6 +113,21 @@ record LibraryInputs(LibraryTest test) {
     return test.function().startsWith(function.substring(0, end))
         ? function.substring(end)
         : function;
+  }
+
+  /** The characters of a value, which may be wide. Other values have none. */
+  private String text(@Nullable ScenarioValue value) {
+    return switch (value) {
+      case ScenarioValue.Text it -> it.text();
+      case ScenarioValue.Bytes it -> {
+        String bytes = LibraryTest.contents(it);
+        yield bytes.matches("(?s)(?:.\0{3})++.?") ? bytes.replace("\0\0\0", "") : bytes;
+      }
+      case ScenarioValue.Address it -> text(test.scenario().objects().get(it.name()));
+      case ScenarioValue.Composed it ->
+          it.parts().values().stream().map(this::text).collect(Collectors.joining(" ")).strip();
+      case null, default -> "";
+    };
   }
 
   private Optional<String> words(ScenarioValue value) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.criteria.names.Circumstance;
@@ -46,6 +47,8 @@ final class InputFacts {
   private static final int MAX_OBJECT_BYTES = 16 << 10;
 
   private static final int MAX_ELEMENTS = 16;
+
+  private static final Pattern PRINTABLE = Pattern.compile("[\\s -~]{2,}+\0+");
 
   /** Objects beyond these many facts lie deep behind pointers. */
   private static final int ENOUGH_FACTS = 100;
@@ -163,12 +166,20 @@ final class InputFacts {
                     new Pointer(it)));
   }
 
-  private static boolean isText(InputObject object) {
-    return object.elementType().isChar() && (object.count() > 1 || object.terminated());
+  /** An array of other bytes is a text if it has only printable characters, and then zeros. */
+  private boolean isText(InputObject object) {
+    return object.elementType().isChar()
+        ? object.count() > 1 || object.terminated()
+        : object.elementType().isByte()
+            && PRINTABLE
+                .matcher(
+                    new String(
+                        inputs.values().get(object.id()).bytes(), StandardCharsets.ISO_8859_1))
+                .matches();
   }
 
   private void addText(InputObject object, String subject, byte[] text) {
-    String words = Wording.text(new String(text, StandardCharsets.ISO_8859_1));
+    String whole = new String(text, StandardCharsets.ISO_8859_1);
     boolean own =
         object.origin() instanceof InputObject.Pointee it && isArgument(inputs.object(it.owner()));
     boolean alone = unit.parameters().size() == 1 && text.length > 0;
@@ -177,8 +188,9 @@ final class InputFacts {
             own ? Kind.ARGUMENT : Kind.STATE,
             object.name() + " text",
             own && alone ? "" : subject,
-            words),
-        new Text(object.id(), new String(text, StandardCharsets.ISO_8859_1)));
+            Wording.text(whole),
+            whole),
+        new Text(object.id(), whole));
   }
 
   private void add(InputObject object, String path, String value, Place place) {
