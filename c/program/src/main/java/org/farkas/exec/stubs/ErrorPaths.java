@@ -2,6 +2,7 @@ package org.farkas.exec.stubs;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,7 +56,11 @@ public final class ErrorPaths {
       Set<Long> errors =
           returned.keySet().stream()
               .filter(it -> returned.size() < RESULTS.size() || isError.test(returned.get(it)))
-              .collect(Collectors.toSet());
+              .collect(Collectors.toCollection(HashSet::new));
+      // A caller that passes the result on does not give up after a zero.
+      if (Objects.equals(returned.get(0L), 0L) && Objects.equals(returned.get(-1L), -1L)) {
+        errors.remove(0L);
+      }
       return Optional.ofNullable(CONVENTIONS.get(errors));
     }
   }

@@ -4,9 +4,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.WeakIdentityCache;
+import org.farkas.cfg.CallGraph;
 import org.farkas.ir.Function;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.Module;
@@ -34,17 +36,18 @@ public final class StubFailures {
   private static final WeakIdentityCache<Function, List<Map.Entry<String, Success>>> OF_CALLER =
       new WeakIdentityCache<>(StubFailures::conventionsIn);
 
-  private static final WeakIdentityCache<Module, Map<String, Success>> OF_CALLERS =
-      new WeakIdentityCache<>(StubFailures::conventions);
+  /** By the function that a test calls, so that a slice says the same as its whole module. */
+  private static final WeakIdentityCache<Module, Map<String, Map<String, Success>>> OF_ENTRY =
+      new WeakIdentityCache<>(_ -> new ConcurrentHashMap<>());
 
+  private final Module module;
   private final SourceModel source;
-  private final Map<String, Success> conventions;
   private final boolean applies;
 
   public StubFailures(Module module, SourceModel source) {
+    this.module = module;
     this.source = source;
     this.applies = !source.language().has(Language.Trait.GENERATED_ENTRIES);
-    this.conventions = applies ? OF_CALLERS.get(module) : Map.of();
   }
 
   /** The models of the C library have no marks, and say nothing about the user's stubs. */
@@ -60,8 +63,9 @@ public final class StubFailures {
   }
 
   /** Callers that disagree leave the strictest convention that they share. */
-  private static Map<String, Success> conventions(Module module) {
-    return module.functions().values().stream()
+  private Map<String, Success> conventions(String entry) {
+    return CallGraph.of(module).reachableFrom(List.of(entry)).stream()
+        .flatMap(it -> Stream.ofNullable(module.functions().get(it)))
         .flatMap(it -> OF_CALLER.get(it).stream())
         .collect(
             Collectors.toMap(
@@ -181,7 +185,11 @@ public final class StubFailures {
         .first(StubSummary.Succeeds.class)
         .map(StubSummary.Succeeds::when)
         .orElseGet(
-            () -> conventions.getOrDefault(StubNames.nameForUser(stub), Success.NOT_NEGATIVE));
+            () ->
+                OF_ENTRY
+                    .get(module)
+                    .computeIfAbsent(inputs.layout().function(), this::conventions)
+                    .getOrDefault(StubNames.nameForUser(stub), Success.NOT_NEGATIVE));
   }
 
   private static boolean isSuccess(Success success, long result) {
