@@ -63,13 +63,16 @@ public record Circumstance(Kind kind, String key, String subject, String value, 
     return new Circumstance(kind, key, Wording.withoutFirstWord(subject), value, text);
   }
 
-  /** Other ways to describe a text: by a part of it, or by its size. */
+  /** Other ways to describe a text: by a part of it, by its size, or by one position. */
   Stream<Circumstance> details() {
     String noun = kind == Kind.ARGUMENT && !subject.isEmpty() ? "" : "text ";
     return text.isEmpty()
         ? Stream.empty()
-        : Stream.concat(
-                Wording.parts(text).map(it -> "with " + it), Stream.of("of size " + text.length()))
+        : Stream.of(
+                Wording.parts(text).map(it -> "with " + it),
+                Stream.of("of size " + text.length()),
+                Wording.places(text).map(it -> "with " + it))
+            .flatMap(it -> it)
             .map(it -> new Circumstance(kind, key, subject, noun + it));
   }
 

@@ -2,6 +2,7 @@ package org.farkas.criteria.names;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,10 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.criteria.names.Contrast.Explanation;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Names tests by their effect and its cause: {@code returns -EINVAL for length 9}. Tests that would
@@ -25,7 +28,7 @@ public final class TestNames {
   /** Of the effect and the causes, as an identifier. */
   private static final int MAX_LENGTH = 60;
 
-  private static final int MAX_ROUNDS = 6;
+  private static final int MAX_ROUNDS = 10;
 
   private TestNames() {}
 
@@ -61,7 +64,10 @@ public final class TestNames {
       namesakes.forEach(
           (name, rivals) -> {
             if (rivals.size() > 1 || isTaken.test(name)) {
-              rivals.forEach(each -> each.tellApart(rivals));
+              Map<Circumstance, Integer> holders = new HashMap<>();
+              rivals.forEach(
+                  each -> each.known().forEach(it -> holders.merge(it, 1, Integer::sum)));
+              rivals.forEach(each -> each.tellApart(rivals, holders));
             }
           });
     }
@@ -85,12 +91,12 @@ public final class TestNames {
   private static final class Draft {
     final int position;
     private final Example test;
+    private final Explanation explanation;
     private final List<Circumstance> unused;
     private final List<Circumstance> causes = new ArrayList<>();
-    private final List<Circumstance> details;
 
-    /** All that a name can say of its inputs. */
-    private final Set<Circumstance> known = new HashSet<>();
+    /** Only a test with a rival needs them. */
+    private @Nullable List<Circumstance> details;
 
     private String effect;
 
@@ -99,28 +105,45 @@ public final class TestNames {
       this.test = test;
       this.effect = test.effect();
       this.unused = new ArrayList<>(explanation.circumstances());
-      this.details = new ArrayList<>(unused.stream().flatMap(Circumstance::details).toList());
-      test.circumstances().forEach(it -> known.add(it.worded()));
-      known.addAll(details);
+      this.explanation = explanation;
       List<Circumstance> wanted = List.copyOf(unused.subList(0, explanation.causes()));
       wanted.stream().filter(this::add).forEachOrdered(unused::remove);
     }
 
-    /** Adds the best circumstance that some rival lacks, or else a detail, or another effect. */
-    void tellApart(List<Draft> rivals) {
+    private List<Circumstance> details() {
+      if (details == null) {
+        details = explanation.circumstances().stream().flatMap(Circumstance::details).toList();
+      }
+      return details;
+    }
+
+    /** All that a name can say of its inputs. */
+    Stream<Circumstance> known() {
+      return Stream.concat(
+              test.circumstances().stream().map(Circumstance::worded), details().stream())
+          .distinct();
+    }
+
+    /**
+     * Adds the best circumstance that some rival lacks, or else a detail, or another effect.
+     *
+     * @param holders how many of the rivals, with this test, have each circumstance
+     */
+    void tellApart(List<Draft> rivals, Map<Circumstance, Integer> holders) {
       List<Draft> others = rivals.stream().filter(it -> it != this).toList();
+      ToIntFunction<Circumstance> sharing = it -> holders.getOrDefault(it.worded(), 1) - 1;
       Optional<Circumstance> difference =
           unused.stream()
-              .filter(it -> others.isEmpty() || sharing(it, others) < others.size())
-              .min(Comparator.comparing(it -> 2 * sharing(it, others) > others.size()));
+              .filter(it -> others.isEmpty() || sharing.applyAsInt(it) < others.size())
+              .min(Comparator.comparing(it -> 2 * sharing.applyAsInt(it) > others.size()));
       if (difference.isPresent()) {
         insert(difference.get());
         return;
       }
       Optional<Circumstance> detail =
-          details.stream()
-              .filter(it -> sharing(it, others) < others.size())
-              .min(Comparator.comparingLong(it -> sharing(it, others)));
+          details().stream()
+              .filter(it -> sharing.applyAsInt(it) < others.size())
+              .min(Comparator.comparingInt(sharing));
       if (detail.isPresent()) {
         causes.removeIf(it -> it.key().equals(detail.get().key()) && !it.text().isEmpty());
         insert(detail.get());
@@ -135,7 +158,6 @@ public final class TestNames {
     /** What all rivals have in common gives way. */
     private void insert(Circumstance difference) {
       unused.remove(difference);
-      details.remove(difference);
       while (!add(difference)) {
         if (causes.isEmpty()) {
           causes.add(shortest(difference));
@@ -143,11 +165,6 @@ public final class TestNames {
         }
         causes.removeLast();
       }
-    }
-
-    private static long sharing(Circumstance circumstance, List<Draft> others) {
-      Circumstance worded = circumstance.worded();
-      return others.stream().filter(it -> it.known.contains(worded)).count();
     }
 
     /** Returns whether it fits. The subject of the only cause may lose its first words. */

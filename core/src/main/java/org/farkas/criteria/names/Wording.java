@@ -19,6 +19,7 @@ public final class Wording {
 
   private static final int MAX_TEXT_LENGTH = 24;
   private static final int MAX_PARTS = 64;
+  private static final int MAX_PLACES = 256;
 
   /** In a longer text, only the letters and digits make the name. */
   private static final int MAX_SPELLED_SIGNS = 3;
@@ -111,6 +112,12 @@ public final class Wording {
                 .mapToObj(i -> single.get(i - 1) + " " + single.get(i)))
         .filter(it -> it.length() <= MAX_TEXT_LENGTH)
         .distinct();
+  }
+
+  /** The characters of a text with their positions. */
+  static Stream<String> places(String text) {
+    return IntStream.range(0, Math.min(text.length(), MAX_PLACES))
+        .mapToObj(i -> text(text.substring(i, i + 1)) + " at " + i);
   }
 
   private static boolean isWord(String piece) {

@@ -140,7 +140,10 @@ record LibraryInputs(LibraryTest test) {
                   ? it.length() + " bytes"
                   : Wording.text(it.text()));
       case ScenarioValue.Bytes it ->
-          Optional.of(it.length() == 0 ? Circumstance.EMPTY : it.length() + " bytes");
+          Optional.of(
+              it.length() == 0 || text(it).matches("[\\s -~]+")
+                  ? Wording.text(text(it))
+                  : it.length() + " bytes");
       case ScenarioValue.Address it ->
           Optional.ofNullable(test.scenario().objects().get(it.name())).flatMap(this::words);
       case ScenarioValue.Composed it ->

@@ -48,7 +48,7 @@ final class InputFacts {
 
   private static final int MAX_ELEMENTS = 16;
 
-  private static final Pattern PRINTABLE = Pattern.compile("[\\s -~]{2,}+\0+");
+  private static final Pattern PRINTABLE = Pattern.compile("[\\s -~]");
 
   /** Objects beyond these many facts lie deep behind pointers. */
   private static final int ENOUGH_FACTS = 100;
@@ -133,11 +133,7 @@ final class InputFacts {
     }
     ObjectValue value = inputs.values().get(object.id());
     if (isText(object)) {
-      int length = 0;
-      while (length < value.sizeBytes() && value.byteAt(length) != 0) {
-        length++;
-      }
-      addText(object, subject(object.name()), Arrays.copyOf(value.bytes(), length));
+      addText(object, subject(object.name()), characters(object));
       return;
     }
     InputCell.of(object)
@@ -166,16 +162,23 @@ final class InputFacts {
                     new Pointer(it)));
   }
 
-  /** An array of other bytes is a text if it has only printable characters, and then zeros. */
+  /** An array of other bytes is a text if three quarters of them are printable. */
   private boolean isText(InputObject object) {
-    return object.elementType().isChar()
-        ? object.count() > 1 || object.terminated()
-        : object.elementType().isByte()
-            && PRINTABLE
-                .matcher(
-                    new String(
-                        inputs.values().get(object.id()).bytes(), StandardCharsets.ISO_8859_1))
-                .matches();
+    if (object.elementType().isChar() || !object.elementType().isByte()) {
+      return object.elementType().isChar() && (object.count() > 1 || object.terminated());
+    }
+    String text = new String(characters(object), StandardCharsets.ISO_8859_1);
+    return text.length() > 1 && 4 * PRINTABLE.matcher(text).results().count() >= 3L * text.length();
+  }
+
+  /** The bytes before the zeros at the end; of a string, before its first zero. */
+  private byte[] characters(InputObject object) {
+    byte[] all = inputs.values().get(object.id()).bytes();
+    int length = 0;
+    for (int i = 0; i < all.length && (all[i] != 0 || !object.elementType().isChar()); i++) {
+      length = all[i] == 0 ? length : i + 1;
+    }
+    return Arrays.copyOf(all, length);
   }
 
   private void addText(InputObject object, String subject, byte[] text) {
