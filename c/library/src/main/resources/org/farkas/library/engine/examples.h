@@ -1,5 +1,5 @@
 /* Gives each function one ordinary, successful use, and drops the tests of plain getters that other tests call. */
-enum { MAX_DRAFTS = 200, MAX_POLISHED = 3 };
+enum { MAX_DRAFTS = 1000, MAX_POLISHED = 3 };
 
 /* The index of the last call of an operation before the releases; or -1. */
 static int last_call(const struct entry *entry, const struct operation *operation) {

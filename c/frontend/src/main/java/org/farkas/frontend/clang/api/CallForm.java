@@ -46,6 +46,9 @@ public sealed interface CallForm {
   /** A {@code new} expression. */
   record Allocation(String type, CallForm initialiser) implements CallForm {}
 
+  /** Counts the elements between two iterators of an object. */
+  record Range(String begin, String end) implements CallForm {}
+
   /** Initialises a callback. */
   record Lambda(String code) implements CallForm {}
 
@@ -72,6 +75,9 @@ public sealed interface CallForm {
       case Assignment(CallForm target) ->
           target.text(all.subList(0, all.size() - 1)) + " = " + all.getLast().text();
       case Allocation(String type, CallForm initialiser) -> "new " + type + initialiser.text(all);
+      case Range(String begin, String end) ->
+          "std::distance(%s(), %s())"
+              .formatted(all.getFirst().member(begin), all.getFirst().member(end));
       case Lambda(String code) -> "(" + code + ")";
       case Plain.PARENTHESES -> all.isEmpty() ? "" : "(" + listed(all, 0) + ")";
       case Plain.BRACES -> "{" + listed(all, 0) + "}";
@@ -97,7 +103,7 @@ public sealed interface CallForm {
       case Plain.INVOCATION, Plain.DELETION -> true;
       case Operator(String sign) ->
           sign.endsWith("=") && !List.of("==", "!=", "<=", ">=").contains(sign);
-      case Field _, Allocation _, Lambda _, Plain _ -> false;
+      case Field _, Allocation _, Range _, Lambda _, Plain _ -> false;
     };
   }
 }

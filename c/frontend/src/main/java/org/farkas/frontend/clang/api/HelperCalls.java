@@ -35,6 +35,8 @@ record HelperCalls(
     List<Call> calls,
     Map<String, CppInterface.Type> classes) {
   private static final int MAX_MEMBERS = 8;
+  private static final CType.Int DISTANCE =
+      new CType.Int("long", Long.SIZE, true, CType.IntKind.OTHER, Long.BYTES);
 
   /** The search checks the members that are numbers without a call. */
   void addField(CXType owner, CXCursor field) {
@@ -120,6 +122,23 @@ record HelperCalls(
                         Value.NOTHING,
                         Stream.concat(method.parameters().stream(), Stream.of(it))
                             .toArray(Value[]::new))));
+  }
+
+  /** Only a walk from {@code begin} shows what a method such as {@code end} returns. */
+  void addRange(Call method) {
+    if (method.form() instanceof CallForm.Method(String end)
+        && end.matches("c?r?end")
+        && method.parameters().size() == 1) {
+      calls.add(
+          new Call(
+              method.name(),
+              method.kind(),
+              new CallForm.Range(end.replace("end", "begin"), end),
+              method.parameters(),
+              ValueReader.number("", DISTANCE),
+              method.overloaded(),
+              method.hasMutableTwin()));
+    }
   }
 
   private boolean isKindOf(String type, String base) {
