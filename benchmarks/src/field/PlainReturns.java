@@ -29,7 +29,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PlainReturns {
   private static final Pattern WITHOUT_EFFECT =
-      Pattern.compile("(\\(void\\)\\w+;)*(return(0|NULL|nullptr|false|\\*this|\\{})?;)?");
+      Pattern.compile(
+          "(\\(void\\)\\w+;)*(return(0|NULL|nullptr|false|\\*this|\\{}|\"\"|std::string\\(\\))?;)?");
   private static final Pattern NAME = Pattern.compile("(~ )?\\b(operator\\b|\\w+(?= \\())");
 
   /** A macro or an attribute around a type or a name. */

@@ -236,6 +236,9 @@ final class ClassSubject implements Subject, JobOptions {
                     ? unit.whole()
                     : unit.whole().slice(times.checkMillis().getAsLong()))
             .testingAccessors(subject.mutants().isPresent());
+    if (work().strengthen() && options.strategy().isDefault()) {
+      builder.checkingProperties(user.warningOfFailures(unit.function(), Progress.NONE));
+    }
     Suite suite =
         builder.build(
             archive,

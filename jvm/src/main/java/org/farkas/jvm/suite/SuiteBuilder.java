@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
@@ -35,6 +36,7 @@ import org.farkas.jvm.trial.JunitTrial;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.jvm.trial.UnshownFaults;
 import org.farkas.schedule.OptionalStep;
+import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 
 /** Takes the tests of a search to a suite that compiles and passes. */
@@ -53,6 +55,7 @@ public final class SuiteBuilder {
 
   private Additions additions = Additions.NONE;
   private Budget checks = Budget.ofMillis(Long.MAX_VALUE);
+  private Optional<Progress> examples = Optional.empty();
   private boolean accessorTests;
   private boolean trivial;
   private long unpolished;
@@ -69,6 +72,12 @@ public final class SuiteBuilder {
   /** Says whether plain getters and setters get tests, because their mutants are targets. */
   public SuiteBuilder testingAccessors(boolean wanted) {
     accessorTests = wanted;
+    return this;
+  }
+
+  /** Lets it add {@link PropertyChecks}. Their failure is only a warning. */
+  public SuiteBuilder checkingProperties(Progress progress) {
+    examples = Optional.of(progress);
     return this;
   }
 
@@ -146,9 +155,19 @@ public final class SuiteBuilder {
       unpolished = selection.unpolished();
       again = stable.apply(recordedAgain(fitness, oracle, jvm));
       List<TestCase> repeatable = stable.apply(chosen);
-      plain = TellingTests.of(catalog, goals, repeatable, accessorTests);
+      List<TestCase> telling = TellingTests.of(catalog, goals, repeatable, accessorTests);
+      PropertyChecks properties = new PropertyChecks(search, tools.strings());
+      List<TestCase> ofConstructors =
+          ofProperties(
+                  () ->
+                      properties.ofConstructors(
+                          telling,
+                          archive.values().stream().map(each -> each.test().sequence()).toList(),
+                          run -> oracle.assertions(TestCase.of(run, false), jvm, true)))
+              .orElse(List.of());
+      plain = Stream.concat(stable.apply(ofConstructors).stream(), telling.stream()).toList();
       trivial = plain.isEmpty() && !repeatable.isEmpty() && goals.targets().isEmpty();
-      tests =
+      List<TestCase> strong =
           strengthening
               .filter(_ -> !budget.cancelled())
               .flatMap(
@@ -160,6 +179,7 @@ public final class SuiteBuilder {
                               strengthened(
                                   plain, archive, search, oracle, tools, jvm, how, stable)))
               .orElse(plain);
+      tests = ofProperties(() -> properties.completed(strong, stable)).orElse(strong);
     }
     MethodNames names = new MethodNames(catalog, parameters, new NamedConstants(catalog));
     Observation.Runs runs =
@@ -183,6 +203,13 @@ public final class SuiteBuilder {
       UnshownFaults.note(catalog.unit().goals(), suite).ifPresent(notes::add);
     }
     return suite;
+  }
+
+  /** These steps need few runs, so they do not wait for spare time. */
+  private Optional<List<TestCase>> ofProperties(Supplier<List<TestCase>> step) {
+    return examples
+        .filter(_ -> !goals.isGap() && !checks.cancelled())
+        .flatMap(progress -> OptionalStep.get("the checks of properties", progress, step));
   }
 
   private Additions.Origin origin(List<Candidate> rows) {

@@ -56,17 +56,15 @@ final class TellingTests {
             .anyMatch(it -> it.desc.matches(".*(/Bean|/Provides|/inject/Produces);"));
   }
 
-  /** Whether it shows that a plain getter returns something, and no other test calls the getter. */
+  /** Whether no other test shows that its plain getter returns something. */
   static boolean isOnlyCheckOfGetter(Catalog catalog, TestCase test, List<TestCase> all) {
     Operation getter = test.last().operation();
-    return getter.result() != void.class
-        && getter.parameters().isEmpty()
+    return getter.parameters().isEmpty()
         && onlyAccesses(catalog, test)
-        && test.checks().stream().anyMatch(it -> !it.expected().isDefault())
         && all.stream()
-            .filter(other -> !other.equals(test))
-            .flatMap(other -> other.written().steps().stream())
-            .noneMatch(it -> it.operation().equals(getter));
+            .filter(it -> PropertyChecks.shows(it, getter))
+            .toList()
+            .equals(List.of(test));
   }
 
   private static boolean onlyAccesses(Catalog catalog, TestCase test) {
@@ -84,12 +82,11 @@ final class TellingTests {
         && operation.result() == operation.owner();
   }
 
-  /** Whether it only shows that a getter of a new object returns null. */
+  /** Whether it only shows that a static getter, or that of a new object, returns null. */
   private static boolean getsNull(TestCase test) {
     Expected none = new Expected.Literal(null, 0);
-    return test.regular() == 2
-        && test.last().operation().hasReceiver()
-        && test.last().arguments().size() == 1
+    return test.regular() == (test.last().operation().hasReceiver() ? 2 : 1)
+        && test.last().operation().parameters().isEmpty()
         && test.run().thrown().isEmpty()
         && test.checks().stream().allMatch(each -> each.expected().equals(none));
   }
