@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,6 +79,7 @@ public final class MethodGraph {
   /** The methods with the name of one that their class inherits from a library. */
   public final Set<String> overriders = new HashSet<>();
 
+  private final Map<Path, ClassPath> entries;
   private final Collection<ClassPath> paths;
 
   /** Of methods, fields, classes, libraries and resources. */
@@ -89,6 +91,22 @@ public final class MethodGraph {
 
   /** Reads the classes in some entries, each of a class path. */
   public MethodGraph(Map<Path, ClassPath> entries) {
+    this(entries, it -> it);
+  }
+
+  /**
+   * The methods that may have changed even if private members keep their names, and small private
+   * methods are a part of their callers.
+   */
+  public Set<String> affectedBeyondPrivateCode(MethodGraph old) {
+    PrivateNames names = new PrivateNames(old.classes, classes);
+    MethodGraph was = new MethodGraph(old.entries, PrivateCalls::inlined);
+    MethodGraph now = new MethodGraph(entries, it -> PrivateCalls.inlined(names.restored(it)));
+    return now.reaching(now.editedSince(was), was);
+  }
+
+  private MethodGraph(Map<Path, ClassPath> entries, UnaryOperator<ClassNode> normalised) {
+    this.entries = entries;
     this.paths = Set.copyOf(entries.values());
     entries.forEach(
         (entry, path) -> {
@@ -111,7 +129,7 @@ public final class MethodGraph {
             name ->
                 supertypes(name)
                     .forEach(it -> subtypes.computeIfAbsent(it, _ -> new HashSet<>()).add(name)));
-    classes.values().forEach(this::add);
+    classes.values().forEach(it -> add(normalised.apply(it), ClassDeclarations.shape(it)));
   }
 
   /** A class and all that it extends, as far as the project declares that. */
@@ -139,7 +157,7 @@ public final class MethodGraph {
     users.computeIfAbsent(used, _ -> new HashSet<>()).add(user);
   }
 
-  private void add(ClassNode type) {
+  private void add(ClassNode type, String shape) {
     hashes.put(type.name, supertypes(type.name).toString());
     supertypes(type.name).forEach(it -> use(type.name, it + ".<clinit>()V"));
     for (FieldNode field : type.fields) {
@@ -148,7 +166,7 @@ public final class MethodGraph {
           field.desc + field.value + (field.access & Opcodes.ACC_VOLATILE));
     }
     // A library that gets an object may read its fields and annotations.
-    hashes.put("shape of " + type.name, ClassDeclarations.shape(type));
+    hashes.put("shape of " + type.name, shape);
     use("callbacks of " + type.name, "shape of " + type.name);
     Set<String> ofLibraries =
         supertypes(type.name).stream()
@@ -200,6 +218,7 @@ public final class MethodGraph {
     copy.visibleAnnotations = ClassDeclarations.annotations(copy.visibleAnnotations);
     copy.parameters = null;
     copy.maxLocals = 0;
+    copy.maxStack = 0;
     int parameters =
         (Type.getArgumentsAndReturnSizes(original.desc) >> 2)
             - ((original.access & Opcodes.ACC_STATIC) == 0 ? 0 : 1);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,9 @@ public final class JavaDiff {
 
   private final Set<String> uncertain;
 
+  /** The methods that differ only in private names, and in where their code stands. */
+  private final Set<String> refactored = new HashSet<>();
+
   private JavaDiff(DiffJob job, JavaOptions options, JavaCode before, JavaCode after) {
     this.job = job;
     this.options = options;
@@ -54,9 +58,16 @@ public final class JavaDiff {
     this.after = after;
     this.was = new MethodGraph(before.ownEntries());
     this.now = new MethodGraph(after.ownEntries());
-    this.edited = now.editedSince(was);
-    this.affected = now.reaching(edited, was);
+    this.edited = new HashSet<>(now.editedSince(was));
+    this.affected = new HashSet<>(now.reaching(edited, was));
     this.uncertain = now.uncertain(affected, was, _ -> false);
+    Set<String> beyond = affected.isEmpty() ? affected : now.affectedBeyondPrivateCode(was);
+    affected.stream()
+        .filter(it -> was.methods.containsKey(it) && now.methods.containsKey(it))
+        .filter(it -> !beyond.contains(it) && !uncertain.contains(it))
+        .forEach(refactored::add);
+    edited.removeAll(refactored);
+    affected.removeAll(refactored);
   }
 
   public static void run(DiffJob job, JavaInput input, Settings settings) {
@@ -135,7 +146,10 @@ public final class JavaDiff {
                       job.add(
                           Compared.same(
                               place,
-                              "its bytecode is the same, and so is all that it can reach",
+                              refactored.contains(key)
+                                  ? "all bytecode that it can reach is the same, apart from private"
+                                      + " names and calls of private methods"
+                                  : "its bytecode is the same, and so is all that it can reach",
                               ""));
                     }
                   });
