@@ -90,13 +90,15 @@ final class Addresses {
   private Word variable(String name) {
     Global global = global(name);
     boolean constant =
-        global.constant()
+        (global.constant() || run.task.variables().isOnlyRead(run.version, name))
             && global.initialiser().isPresent()
             && !run.version.is(name, Definition.Trait.REPLACEABLE);
-    if (!constant && run.task.affected().contains(name)) {
+    Optional<String> renamed = run.task.variables().sharedName(name).filter(_ -> !constant);
+    if (!constant && renamed.isEmpty() && run.task.affected().contains(name)) {
       throw new Unrepresented("the changed variable " + name.substring(name.lastIndexOf(':') + 1));
     }
-    Term start = symbols.named("&" + identity(name), symbols.data.pointerBits());
+    Term start =
+        symbols.named("&" + renamed.orElseGet(() -> identity(name)), symbols.data.pointerBits());
     return pointer(
         new Area(constant ? Kind.CONSTANT : Kind.SHARED, name, start, global.sizeBytes()));
   }
@@ -111,6 +113,7 @@ final class Addresses {
     Term start =
         symbols.named(kind + " " + locals.merge(kind, 1, Integer::sum), symbols.data.pointerBits());
     if (!outermost) {
+      run.hasInnerLocals = true;
       state.cells.put(
           State.MEMORY, symbols.apply("allocated", Term.ARRAY, state.cell(State.MEMORY), start));
     }

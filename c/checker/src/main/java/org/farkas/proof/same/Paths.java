@@ -48,7 +48,14 @@ final class Paths {
   private final Steps steps;
   private final Map<String, Code> codes = new HashMap<>();
   private final List<String> stack = new ArrayList<>();
+
+  /** The escaping locals of the running callees that count as those of the function. */
+  private final List<Word.Area> movedLocals = new ArrayList<>();
+
   private int loops;
+
+  /** The number of loops around the walk of which one iteration stands for all. */
+  private int openLoops;
 
   Paths(Run run) {
     this.run = run;
@@ -144,6 +151,7 @@ final class Paths {
       entry.registers.put(i, argument);
     }
     stack.add(function.name());
+    int ofCallers = movedLocals.size();
     State end;
     try {
       end =
@@ -151,6 +159,12 @@ final class Paths {
               .orElse(caller.under(terms.bool(false)));
     } finally {
       stack.removeLast();
+    }
+    List<Word.Area> own = movedLocals.subList(ofCallers, movedLocals.size());
+    if (!own.isEmpty()) {
+      run.afterLocal = terms.or(run.afterLocal, end.guard);
+      run.ended.addAll(own);
+      own.clear();
     }
     Word result = end.registers.getOrDefault(RESULT, none);
     if (result
@@ -214,7 +228,12 @@ final class Paths {
       int number = ++loops;
       AnyIteration any =
           new AnyIteration(run, stack + " " + header, code.function().blocks().get(header), state);
-      out.addAll(blocks(code, loop.nodes(), header, any.start()));
+      openLoops++;
+      try {
+        out.addAll(blocks(code, loop.nodes(), header, any.start()));
+      } finally {
+        openLoops--;
+      }
       run.loops.put(number, any.end(taken(out, header)));
     }
     return out;
@@ -250,13 +269,17 @@ final class Paths {
     if (!count.isConstant() || count.value() < 0 || count.value() > 1 << 20) {
       throw new Unrepresented("an array of variable length");
     }
-    return steps
-        .addresses()
-        .local(
-            state,
-            local.result().name() + "." + stack + local.result().index(),
-            count.value() * local.elementBytes(),
-            stack.size() == 1 && block == 0);
+    boolean moved = run.task.movesLocals() && stack.size() > 1 && block == 0 && openLoops == 0;
+    Word address =
+        steps
+            .addresses()
+            .local(
+                state,
+                local.result().name() + "." + stack + local.result().index(),
+                count.value() * local.elementBytes(),
+                moved || (stack.size() == 1 && block == 0));
+    address.in(Word.Kind.SHARED).filter(_ -> moved).ifPresent(movedLocals::add);
+    return address;
   }
 
   private List<Edge> leave(Code code, Block block, State state) {

@@ -2,6 +2,7 @@ package org.farkas.proof.same;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,18 @@ import org.jspecify.annotations.NullMarked;
 /** What a walk through one version collects. Each term says on which inputs something happens. */
 @NullMarked
 final class Run {
-  /** What both walks are given. */
+  /**
+   * What both walks are given.
+   *
+   * @param movesLocals whether the escaping locals of callees are paired with those of the function
+   */
   record Task(
       Symbols symbols,
       String function,
       Method method,
       Set<String> affected,
+      ChangedVariables variables,
+      boolean movesLocals,
       Effects effects,
       BooleanSupplier late) {}
 
@@ -71,6 +78,11 @@ final class Run {
   /** The world in which it ends without returning, if it does. */
   Term lastWorld;
 
+  /** The moved locals whose functions have returned, and when the first of them has. */
+  final Set<Word.Area> ended = new HashSet<>();
+
+  Term afterLocal;
+  boolean hasInnerLocals;
   boolean recurses;
   boolean hasOpaqueCallees;
 
@@ -82,11 +94,22 @@ final class Run {
     this.symbols = task.symbols();
     this.terms = symbols.terms;
     this.beyondBound = terms.bool(false);
+    this.afterLocal = terms.bool(false);
     this.lastWorld = symbols.named("no end", Long.SIZE);
   }
 
   void require(State state, Term condition) {
     faults.add(terms.and(state.guard, terms.not(condition)));
+  }
+
+  /**
+   * Called for whatever could use a pointer to a moved local. In the old version that local may
+   * still exist, so the new one must do no such thing after its end.
+   */
+  void mayUseLocals(State state) {
+    if (!old && !afterLocal.isFalse()) {
+      require(state, terms.not(afterLocal));
+    }
   }
 
   void prefer(State state, Term condition) {

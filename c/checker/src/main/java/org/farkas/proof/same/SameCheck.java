@@ -60,6 +60,7 @@ public final class SameCheck {
   private final Version before;
   private final Version after;
   private final ChangedSymbols changes;
+  private final ChangedVariables variables;
   private final Effects effects;
   private final Supplier<TextSolver> solver;
   private final Set<String> same = ConcurrentHashMap.newKeySet();
@@ -69,6 +70,7 @@ public final class SameCheck {
     this.after = after;
     this.solver = solver;
     this.changes = new ChangedSymbols(before.definitions(), after.definitions());
+    this.variables = new ChangedVariables(before, after, changes);
     this.effects = new Effects(before, after);
   }
 
@@ -149,13 +151,26 @@ public final class SameCheck {
       if (!affected.contains(name)) {
         return new Result(Optional.empty(), 0, List.of(), _ -> false, false);
       }
-      Run.Task task =
-          new Run.Task(symbols, name, claim.method(), affected, effects, questions::isLate);
-      return compare(
-          walk(task, old, true, one, claim),
-          walk(task, changed, false, other, claim),
-          one.result(),
-          questions);
+      for (boolean movesLocals = false; ; movesLocals = true) {
+        Run.Task task =
+            new Run.Task(
+                symbols,
+                name,
+                claim.method(),
+                affected,
+                variables,
+                movesLocals,
+                effects,
+                questions::isLate);
+        Walked was = walk(task, old, true, one, claim);
+        Walked now = walk(task, changed, false, other, claim);
+        Result result = compare(was, now, one.result(), questions);
+        if (movesLocals
+            || result.obstacle().isEmpty()
+            || !(was.run().hasInnerLocals || now.run().hasInnerLocals)) {
+          return result;
+        }
+      }
     } catch (Unrepresented e) {
       return new Result(
           unsupported(String.valueOf(e.getMessage())), 0, List.of(), _ -> false, false);

@@ -43,6 +43,7 @@ record Steps(Run run, Addresses addresses, Storage storage) {
    * memory, and may not return.
    */
   Term event(State state, String name, List<Term> arguments, int width) {
+    run.mayUseLocals(state);
     Term world = run.symbols.apply(name, Long.SIZE, withSurroundings(state, arguments));
     run.stop(state, run.symbols.apply("stops", 1, world), world);
     state.cells.put(State.WORLD, world);

@@ -208,6 +208,10 @@ final class Storage {
       run.require(state, exists);
       return;
     }
+    if (!inside(address, bytes).isTrue()
+        || address.area().filter(run.ended::contains).isPresent()) {
+      run.mayUseLocals(state);
+    }
     address
         .in(Kind.SHARED)
         .filter(_ -> exists.isTrue())

@@ -49,6 +49,7 @@ record UnfollowedCalls(Run run, Steps steps) {
     if (effect.kind() == Effects.Kind.ACTS) {
       return run.word(steps.event(state, typed, arguments, width));
     }
+    run.mayUseLocals(state);
     List<Term> all =
         effect.kind() == Effects.Kind.READS ? Steps.withSurroundings(state, arguments) : arguments;
     run.require(state, run.symbols.apply("defined " + typed, 1, all));
