@@ -66,6 +66,8 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <jmustache.version>1.16</jmustache.version>
     <diff-utils.version>4.18</diff-utils.version>
+    <mcp.version>2.2.0</mcp.version>
+    <reactor.version>3.9.0</reactor.version>
     <jspecify.version>1.0.1</jspecify.version>
     <maven-api.version>3.10.3</maven-api.version>
     <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
@@ -75,7 +77,7 @@
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <selenium.version>4.53.0</selenium.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>

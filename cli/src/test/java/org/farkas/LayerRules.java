@@ -114,6 +114,7 @@ final class LayerRules {
           Map.entry("com.github.difflib", Set.of("report")),
           Map.entry("org.yaml.snakeyaml", Set.of("app.config")),
           Map.entry("picocli", Set.of("cli")),
+          Map.entry("io.modelcontextprotocol", Set.of("cli.mcp")),
           Map.entry(
               "com.fasterxml.jackson",
               Set.of(
@@ -124,6 +125,7 @@ final class LayerRules {
                   "replay.store",
                   "library.engine",
                   "job.output",
+                  "cli.mcp",
                   "app")));
 
   /** The only package that writes to the console and ends the process. */

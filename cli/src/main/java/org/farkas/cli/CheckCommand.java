@@ -107,7 +107,7 @@ final class CheckCommand extends Subcommand {
                 + " is from an earlier release, so all its files may be committed. A copy is"
                 + " checked, and no report is written.");
     try (ScratchFolder copy = ScratchFolder.createIn(ProjectFiles.real(out).resolveSibling(""))) {
-      new CommittedFolder(out).copyTo(copy.path());
+      new CommittedFolder(out).copyTo(copy.path(), _ -> true);
       return check(
           session,
           copy.path(),
@@ -176,7 +176,7 @@ final class CheckCommand extends Subcommand {
         });
   }
 
-  private static List<String> recordedFlags(CommittedFolder folder) {
+  static List<String> recordedFlags(CommittedFolder folder) {
     List<String> flags = FlagPaths.rebased(folder.command().flags(), folder.out(), Path.of(""));
     for (Language language : Language.values()) {
       HarmlessFlags.firstOther(flags.stream().filter(language::takesFlag).toList(), language)

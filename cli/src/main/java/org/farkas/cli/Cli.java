@@ -73,6 +73,8 @@ public final class Cli {
     program.addSubcommand(new GenerateCommand(session));
     program.addSubcommand(new CheckCommand(session));
     program.addSubcommand(new DiffCommand(session));
+    program.addSubcommand(new ReachCommand(session));
+    program.addSubcommand(new McpCommand(session));
     program.addSubcommand(new MeasureCommand(session));
     program.addSubcommand(new RunCommand(session));
     program.addSubcommand(new ListCommand(session));

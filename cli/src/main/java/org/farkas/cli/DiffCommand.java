@@ -48,7 +48,7 @@ final class DiffCommand extends Subcommand {
   @Parameters(
       index = "0",
       paramLabel = "OLD",
-      description = "A Git revision, or a folder with the old version.")
+      description = "A Git revision, or a folder. main... means the merge base with main.")
   String old = "";
 
   @Parameters(
@@ -124,9 +124,22 @@ final class DiffCommand extends Subcommand {
     if (!Files.exists(file.path())) {
       throw DiagnosticException.user("file-missing", "there is no file " + file.path(), "");
     }
+    Outcome outcome = run(session, old, file, functions, OptionSpecs.given(options));
+    DiffReport report = outcome.report;
+    session.console().print("%sReport: %s\n".formatted(DiffText.of(report), outcome.page));
+    boolean fails =
+        report.count(Verdict.DIFFERENT) > 0
+            || (failOn.equals("open") && report.count(Verdict.OPEN) > 0);
+    return outcome.status.and(fails ? ExitStatus.OPEN : ExitStatus.DECIDED);
+  }
+
+  /** The verdicts, and the status of the errors on the way. */
+  record Outcome(DiffReport report, ExitStatus status, Path page) {}
+
+  static Outcome run(
+      Session session, String old, FileArguments file, List<String> functions, Settings options) {
     Settings given =
-        OptionSpecs.given(options)
-            .overriddenBy(new Settings(List.of(new Setting(Options.STRENGTHEN, "off"))));
+        options.overriddenBy(new Settings(List.of(new Setting(Options.STRENGTHEN, "off"))));
     CodeUnderTest code = CodeUnderTest.of(file, given);
     if (!code.isJava()) {
       code.cOptions(session).check();
@@ -134,11 +147,17 @@ final class DiffCommand extends Subcommand {
       throw Values.bad(
           "flags after -- are for C, not for Java", "give libraries with --class-path");
     }
-    Settings settings = code.configuration().settings();
-    Path out = given.find(Options.OUT).orElse(settings.get(Options.OUT).resolve(FOLDER));
+    Path usual = code.configuration().settings().get(Options.OUT);
+    Path out = given.find(Options.OUT).orElse(usual.resolve(FOLDER));
     Path root = ProjectSources.home(file.path());
-
     try (Versions versions = new Versions(old, root, ProjectFiles.real(out))) {
+      if (versions.isOnOtherBranch) {
+        session
+            .console()
+            .note(
+                "%1$s has commits that HEAD lacks, so their changes appear in reverse; %1$s... compares with the merge base"
+                    .formatted(old));
+      }
       DiffJob job =
           new DiffJob(
               versions,
@@ -149,20 +168,14 @@ final class DiffCommand extends Subcommand {
               session.console(),
               session.budget());
       if (!job.changed.isEmpty()) {
-        job.attempt(path, () -> compare(job, code));
+        job.attempt(file.file, () -> compare(session, job, code));
       }
       DiffReport report = job.finish();
-      session
-          .console()
-          .print("%sReport: %s\n".formatted(DiffText.of(report), out.resolve(DiffJob.PAGE)));
-      boolean fails =
-          report.count(Verdict.DIFFERENT) > 0
-              || (failOn.equals("open") && report.count(Verdict.OPEN) > 0);
-      return job.status().and(fails ? ExitStatus.OPEN : ExitStatus.DECIDED);
+      return new Outcome(report, job.status(), out.resolve(DiffJob.PAGE));
     }
   }
 
-  private void compare(DiffJob job, CodeUnderTest code) {
+  private static void compare(Session session, DiffJob job, CodeUnderTest code) {
     if (code.isJava()) {
       JavaDiff.run(job, code.javaInput(), code.configuration().settings());
       return;
@@ -170,6 +183,11 @@ final class DiffCommand extends Subcommand {
     CRunOptions run = code.cOptions(session);
     ProjectDiff.run(
         job,
+        code.configuration()
+            .settings()
+            .filter(it -> it.isFromFile())
+            .find(Options.OUT)
+            .orElse(job.root.resolve(Settings.NONE.get(Options.OUT))),
         run.selection(),
         out ->
             new RunConfiguration(

@@ -34,13 +34,19 @@ final class ExplainCommand extends Subcommand {
     super(session);
   }
 
-  @Override
-  ExitStatus call() {
+  /** The file and the line, as the first two groups. */
+  static Matcher parts(String place) {
     Matcher parts = PLACE.matcher(place);
     if (!parts.matches()) {
       throw DiagnosticException.user(
           "bad-option", "'" + place + "' is not FILE:LINE", "write it like src/pump.c:58");
     }
+    return parts;
+  }
+
+  @Override
+  ExitStatus call() {
+    Matcher parts = parts(place);
     LineExplanation line =
         results
             .job(session)

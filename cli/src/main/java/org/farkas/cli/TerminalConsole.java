@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
@@ -39,6 +40,8 @@ public final class TerminalConsole implements UserInterface {
   /** By the text of an error, the units that it has stopped. */
   private final Map<String, SequencedSet<String>> errors = new LinkedHashMap<>();
 
+  private Consumer<String> statuses = _ -> {};
+  private Optional<Diagnostic> firstError = Optional.empty();
   private boolean anySummary;
   private boolean nested;
   private boolean allFindings;
@@ -60,6 +63,19 @@ public final class TerminalConsole implements UserInterface {
     return quiet;
   }
 
+  /** A console that prints nothing, and tells a listener what the job is doing. */
+  static TerminalConsole silent(Consumer<String> statuses) {
+    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    TerminalConsole silent = new TerminalConsole(nowhere, nowhere, Style.PLAIN, List.of());
+    silent.statuses = statuses;
+    return silent;
+  }
+
+  /** The first error that it has been told of. */
+  synchronized Optional<Diagnostic> firstError() {
+    return firstError;
+  }
+
   void listAllFindings(boolean all) {
     allFindings = all;
   }
@@ -75,6 +91,7 @@ public final class TerminalConsole implements UserInterface {
 
   @Override
   public void status(String unit, String text) {
+    statuses.accept(text);
     display.show(unit, text);
   }
 
@@ -115,6 +132,7 @@ public final class TerminalConsole implements UserInterface {
   }
 
   private synchronized boolean isNew(String unit, Diagnostic error) {
+    firstError = firstError.or(() -> Optional.of(error));
     Set<String> units =
         errors.computeIfAbsent(
             error.code() + error.where() + error.message(), _ -> new LinkedHashSet<>());

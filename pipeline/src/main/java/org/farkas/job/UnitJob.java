@@ -144,7 +144,11 @@ public final class UnitJob {
     }
     Report report =
         MutationReport.of(
-            suite.report, ledger, suite.plan, runs, measured.apply(suite.outcome.found().effort()));
+            suite.report,
+            ledger.withExistingTests(),
+            suite.plan,
+            runs,
+            measured.apply(suite.outcome.found().effort()));
     return new Suite(suite.outcome, suite.plan, suite.delivered, report);
   }
 

@@ -146,6 +146,8 @@ public record ModuleReport(
    */
   public record Change(
       String function, String test, String difference, boolean compared, boolean edited) {
+    private static final String EDITED = " (edited by hand: fix or delete it)";
+
     public Change(String function, String test, String difference, boolean compared) {
       this(function, test, difference, compared, false);
     }
@@ -168,8 +170,12 @@ public record ModuleReport(
 
     /** The same for a test that {@code --accept} leaves alone. */
     public Change ofEditedTest() {
-      return new Change(
-          function, test, difference + " (edited by hand: fix or delete it)", compared, true);
+      return new Change(function, test, difference + EDITED, compared, true);
+    }
+
+    /** The difference without the advice for an edited test. */
+    public String cause() {
+      return difference.replace(EDITED, "");
     }
 
     /** A note for each change that {@code --accept} has let pass. */

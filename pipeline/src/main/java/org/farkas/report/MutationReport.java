@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import org.farkas.criteria.catalog.MutationCriterion;
 import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.model.Mutant;
 import org.farkas.model.OpenReason;
+import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,12 +35,14 @@ public final class MutationReport {
       new MutantRun.NotRun(new OpenReason.NotTried("the suite was not run on it"));
 
   private final Report report;
+  private final Ledger ledger;
   private final SuitePlan plan;
   private final Map<String, Report.Item> probes = new HashMap<>();
   private final Set<String> delivered = new HashSet<>();
   private final List<String> withdrawn = new ArrayList<>();
 
-  private MutationReport(Report report, SuitePlan plan) {
+  private MutationReport(Report report, Ledger ledger, SuitePlan plan) {
+    this.ledger = ledger;
     this.report = report;
     this.plan = plan;
     report.items().stream()
@@ -61,7 +65,7 @@ public final class MutationReport {
       SuitePlan plan,
       Map<Integer, MutantRun> runs,
       Report.Effort effort) {
-    MutationReport builder = new MutationReport(report, plan);
+    MutationReport builder = new MutationReport(report, ledger, plan);
     List<Report.Item> items = new ArrayList<>(report.items());
     items.removeIf(item -> item.criteria().isEmpty());
     TargetKeys keys = new TargetKeys(ledger.source());
@@ -83,26 +87,32 @@ public final class MutationReport {
     Optional<Report.Item> probe = Optional.ofNullable(probes.get(id));
     Optional<Verdict> proof =
         probe.map(Report.Item::verdict).filter(Verdict.Infeasible.class::isInstance);
-    List<SuitePlan.PlannedTest> killers =
-        run instanceof MutantRun.Killed(Set<String> names)
-            ? plan.tests().stream()
-                .filter(test -> names.contains(test.name()) && delivered.contains(test.name()))
-                .toList()
-            : List.of();
+    Set<String> names = run instanceof MutantRun.Killed(Set<String> failed) ? failed : Set.of();
+    SequencedMap<Integer, String> killers = new LinkedHashMap<>();
+    plan.tests().stream()
+        .filter(test -> names.contains(test.name()) && delivered.contains(test.name()))
+        .forEach(test -> killers.put(test.test(), test.name()));
+    ledger
+        .existingTests()
+        .forEach(
+            (number, test) -> {
+              if (test.origin() == ExistingCoverage.Origin.SUITE && names.contains(test.name())) {
+                killers.put(number, test.name());
+              }
+            });
     Verdict verdict;
     if (killers.isEmpty()) {
       verdict = proof.orElseGet(() -> new Verdict.Open(reason(run, probe), SourceSpan.UNKNOWN));
     } else {
-      verdict =
-          new Verdict.Covered(
-              killers.stream()
-                  .map(SuitePlan.PlannedTest::test)
-                  .collect(Collectors.toCollection(TreeSet::new)));
+      verdict = new Verdict.Covered(new TreeSet<>(killers.keySet()));
       if (proof.isPresent()) {
         String message =
             "%s: the mutant `%s` %s was proved equivalent, but %s fails on it; the proof is withdrawn"
                 .formatted(
-                    mutant.where(), mutant.text(), mutant.change(), killers.getFirst().name());
+                    mutant.where(),
+                    mutant.text(),
+                    mutant.change(),
+                    killers.firstEntry().getValue());
         withdrawn.add(message);
       }
     }
@@ -115,7 +125,7 @@ public final class MutationReport {
         mutant.text(),
         mutant.change(),
         verdict,
-        killers.stream().map(SuitePlan.PlannedTest::name).toList(),
+        List.copyOf(killers.values()),
         false,
         List.of(MutationCriterion.NAME),
         Optional.empty(),

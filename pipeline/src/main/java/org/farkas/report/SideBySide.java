@@ -1,6 +1,7 @@
 package org.farkas.report;
 
 import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.algorithm.Change;
 import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import com.github.difflib.patch.AbstractDelta;
@@ -94,5 +95,19 @@ public record SideBySide(List<Row> rows) {
         .filter(i -> rows.get(i).edited() || (i > 0 && rows.get(i - 1).newLine() == 0))
         .mapToObj(i -> rows.get(i).newLine())
         .collect(Collectors.toSet());
+  }
+
+  /** The change of a file as {@code git apply} reads it; empty if there is none. */
+  public static String patch(String path, String before, String after) {
+    List<String> old = before.lines().toList();
+    return UnifiedDiffUtils.generateUnifiedDiff(
+            old.isEmpty() ? "/dev/null" : "a/" + path,
+            "b/" + path,
+            old,
+            DiffUtils.diff(old, after.lines().toList()),
+            2)
+        .stream()
+        .map(it -> it + "\n")
+        .collect(Collectors.joining());
   }
 }

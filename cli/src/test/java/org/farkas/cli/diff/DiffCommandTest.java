@@ -167,7 +167,7 @@ class DiffCommandTest extends DiffFixture {
     assertThat(Files.readAllLines(results().resolve("diff.md")))
         .filteredOn(it -> it.contains("<i>"))
         .isNotEmpty()
-        .allMatch(it -> it.startsWith("    "));
+        .allMatch(it -> it.startsWith("| open | `f`<br>```` ```<i>.c:1 ```` | "));
     try (InputStream schema = getClass().getResourceAsStream("/schema/sarif-schema-2.1.0.json")) {
       String sarif = Files.readString(results().resolve("diff.sarif"));
       assertThat(sarif).contains("diff/open");

@@ -131,7 +131,10 @@ final class ClassRun {
         .filter(
             it ->
                 own.sources().isEmpty()
-                    || ((options.install() || project.policy().checks())
+                    || ((options.install()
+                            || project.policy().checks()
+                            || !project.policy().lines().isEmpty())
+                        && !project.policy().ignoresInstalled()
                         && (it.team().hasEdits() || !own.team().hasEdits())))
         .orElse(own);
   }
@@ -315,7 +318,7 @@ final class ClassRun {
                 kept,
                 own.sources().isEmpty() ? files : own.withCopyOf(files),
                 searched,
-                project.policy().checks(),
+                project.policy(),
                 deductions)));
   }
 

@@ -95,7 +95,11 @@ final class ClassSubject implements Subject, JobOptions {
    * @param searched whether an earlier run has searched for what they miss
    */
   record Committed(
-      KeptClass tests, ClassFiles files, boolean searched, boolean checks, Deductions deductions) {}
+      KeptClass tests,
+      ClassFiles files,
+      boolean searched,
+      SuitePolicy policy,
+      Deductions deductions) {}
 
   ClassSubject(
       JavaCode code,
@@ -148,7 +152,7 @@ final class ClassSubject implements Subject, JobOptions {
                   () -> isDefault ? code.seedsOf(subject.catalog(), progress) : TestSeeds.NONE);
       jvm.initialisation();
       Additions additions = additions();
-      Goals goals = goals(additions, jvm);
+      Goals goals = ofAskedLines(goals(additions, jvm));
       ClassSearch search =
           new ClassSearch(
               subject.catalog(), goals, jvm, Budget.ofMillis(0), work().seed(), progress);
@@ -274,7 +278,7 @@ final class ClassSubject implements Subject, JobOptions {
   }
 
   private boolean checks() {
-    return committed.filter(Committed::checks).isPresent();
+    return committed.filter(it -> it.policy().checks()).isPresent();
   }
 
   private boolean polishes() {
@@ -314,6 +318,15 @@ final class ClassSubject implements Subject, JobOptions {
       }
     }
     return subject.goals().only(gap);
+  }
+
+  private Goals ofAskedLines(Goals goals) {
+    SuitePolicy policy = committed.map(Committed::policy).orElse(SuitePolicy.KEEP);
+    BitSet asked = new BitSet();
+    goals.targets().stream()
+        .filter(it -> goals.ofUnit(it).filter(goal -> policy.searches(goal.line())).isPresent())
+        .forEach(asked::set);
+    return policy.lines().isEmpty() ? goals : goals.only(asked);
   }
 
   Budget mutantBudget(Budget whole) {

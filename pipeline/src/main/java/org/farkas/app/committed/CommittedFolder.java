@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.farkas.app.config.RunConfiguration;
@@ -331,11 +332,16 @@ public record CommittedFolder(Path out) {
         false);
   }
 
-  public void copyTo(Path folder) {
+  /** Copies some of its files, but no reports, builds or comparisons. */
+  public void copyTo(Path folder, Predicate<Path> wanted) {
     ProjectFiles.walk(
         out,
-        it -> !it.equals(out.resolve("report")),
-        it -> new OutputFolder(folder, "", true).store(read(it)));
+        it -> Stream.of("report", "diff", "tests/obj").map(out::resolve).noneMatch(it::equals),
+        it -> {
+          if (wanted.test(it)) {
+            new OutputFolder(folder, "", true).store(read(it));
+          }
+        });
   }
 
   /** Runs a check, after which the generated headers and wrappers are the committed ones again. */

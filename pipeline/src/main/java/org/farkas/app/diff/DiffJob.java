@@ -187,9 +187,13 @@ public final class DiffJob {
     return functions.values().stream().anyMatch(wanted);
   }
 
-  /** Puts an edited function before the callers with its verdict. */
+  /** Puts an edited function before its callers. */
   public synchronized void showFirst(Place function) {
     first.add(function);
+  }
+
+  public synchronized boolean isShownFirst(Place function) {
+    return first.contains(function);
   }
 
   public synchronized void added(Place function) {
@@ -285,7 +289,11 @@ public final class DiffJob {
         new DiffReport(
             versions.name,
             functions.values().stream()
-                .sorted(ORDER.thenComparing(Compared::place, byPlace))
+                .sorted(
+                    Comparator.comparing((Compared it) -> it.verdict() == DiffReport.Verdict.SAME)
+                        .thenComparing(it -> !first.contains(it.place()))
+                        .thenComparing(ORDER)
+                        .thenComparing(Compared::place, byPlace))
                 .toList(),
             added.stream().sorted(byPlace).toList(),
             others,

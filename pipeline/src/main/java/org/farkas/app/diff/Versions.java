@@ -37,6 +37,9 @@ public final class Versions implements AutoCloseable {
   /** Where the old version lies, if it is a folder. */
   public final Optional<Path> folder;
 
+  /** Whether the old version is a commit that the work tree does not descend from. */
+  public final boolean isOnOtherBranch;
+
   private final ScratchFolder scratch = ScratchFolder.create();
   private final Path mirror = ProjectFiles.real(scratch.path()).resolve("old");
   private final Set<Path> skipped = new HashSet<>();
@@ -53,6 +56,7 @@ public final class Versions implements AutoCloseable {
       if (revision.isEmpty() && (name.isEmpty() || !Files.isDirectory(Values.path(name)))) {
         throw Revision.unknown(name, project, scratch.path());
       }
+      isOnOtherBranch = revision.filter(Revision::isOnOtherBranch).isPresent();
       top = revision.map(Revision::top).orElse(project);
       folder =
           revision.isPresent()
@@ -78,13 +82,12 @@ public final class Versions implements AutoCloseable {
 
   /** Leaves out what Maven and Gradle have built, which may be from either version. */
   private void copy(Path from, Path to) {
-    for (Path file : files(from)) {
-      switch (String.valueOf(file.getFileName())) {
-        case "pom.xml" -> skipped.add(file.resolveSibling("target"));
-        case "build.gradle", "build.gradle.kts" -> skipped.add(file.resolveSibling("build"));
-        default -> {}
-      }
-    }
+    files(from).stream()
+        .map(it -> it.resolveSibling(""))
+        .distinct()
+        .flatMap(it -> Stream.of(it.resolve("target"), it.resolve("build")))
+        .filter(TreeCopy::isBuiltForJava)
+        .forEach(skipped::add);
     TreeCopy.copy(from, to, skipped);
   }
 
@@ -130,7 +133,17 @@ public final class Versions implements AutoCloseable {
   /** Copies the work tree, for a build that writes into it. Returns the place of a path there. */
   public Path copyOfCurrent(Path path) {
     Path other = mirror.resolveSibling("new");
-    copy(top, Path.of(other.toString(), top.toString()));
+    Path copy = Path.of(other.toString(), top.toString());
+    copy(top, copy);
+    Optional<Revision> head =
+        Revision.find("HEAD", top, scratch.path()).filter(it -> it.top().equals(top));
+    try {
+      if (folder.isEmpty() && head.isPresent()) {
+        head.get().shareWith(copy);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     return Path.of(other.toString(), path.toString());
   }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.base.ProjectFiles;
@@ -115,6 +116,17 @@ public final class TreeCopy {
   public static boolean isOutput(Path folder) {
     return !Files.exists(folder.resolve("CMakeLists.txt"))
         && OUTPUT_MARKERS.stream().map(folder::resolve).anyMatch(Files::exists);
+  }
+
+  /** Whether Maven or Gradle builds into a folder. */
+  public static boolean isBuiltForJava(Path folder) {
+    Stream<String> scripts =
+        switch (String.valueOf(folder.getFileName())) {
+          case "target" -> Stream.of("pom.xml");
+          case "build" -> Stream.of("build.gradle", "build.gradle.kts");
+          default -> Stream.empty();
+        };
+    return scripts.map(folder::resolveSibling).anyMatch(Files::exists);
   }
 
   private void copy(Path entry, Path copy) throws IOException {

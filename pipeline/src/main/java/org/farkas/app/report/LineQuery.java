@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds the file and the line that the user names. */
 @NullMarked
-final class LineQuery {
+public final class LineQuery {
   private static final int SUGGESTED_LINES = 5;
 
   private LineQuery() {}
@@ -35,24 +35,29 @@ final class LineQuery {
         file.sites().stream().filter(site -> site.lines().anyMatch(each -> each == line)).toList();
     List<Fault> findings = file.findings().stream().filter(each -> each.line() == line).toList();
     if (sites.isEmpty() && findings.isEmpty()) {
-      String nearest =
-          file.sites().stream()
-              .flatMapToInt(Site::lines)
-              .distinct()
-              .boxed()
-              .sorted(Comparator.comparingInt(each -> Math.abs(each - line)))
-              .limit(SUGGESTED_LINES)
-              .sorted()
-              .map(String::valueOf)
-              .collect(Collectors.joining(", "));
-      throw notInResults(
-          "%s:%d has no target, decision or finding".formatted(file.name(), line),
-          nearest.isEmpty() ? "the file has no targets" : "the nearest lines with one: " + nearest);
+      throw noTarget(file, line);
     }
     return new LineExplanation(file, line, sites, findings, coverage.boards());
   }
 
-  private static FileCoverage file(Coverage coverage, String name) {
+  /** The error for a line of which the results say nothing. */
+  public static DiagnosticException noTarget(FileCoverage file, int line) {
+    String nearest =
+        file.sites().stream()
+            .flatMapToInt(Site::lines)
+            .distinct()
+            .boxed()
+            .sorted(Comparator.comparingInt(each -> Math.abs(each - line)))
+            .limit(SUGGESTED_LINES)
+            .sorted()
+            .map(String::valueOf)
+            .collect(Collectors.joining(", "));
+    return notInResults(
+        "%s:%d has no target, decision or finding".formatted(file.name(), line),
+        nearest.isEmpty() ? "the file has no targets" : "the nearest lines with one: " + nearest);
+  }
+
+  static FileCoverage file(Coverage coverage, String name) {
     Path given = Path.of(name).normalize();
     Path real = ProjectFiles.real(given);
     Function<FileCoverage, Path> path = each -> coverage.root().resolve(each.name()).normalize();

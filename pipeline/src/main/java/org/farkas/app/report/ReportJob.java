@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.app.committed.LastRun;
@@ -17,9 +18,11 @@ import org.farkas.job.output.OutputFolder;
 import org.farkas.report.ci.SarifReport;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.Evidence;
+import org.farkas.report.coverage.FileCoverage;
 import org.farkas.report.coverage.LineExplanation;
 import org.farkas.report.coverage.OpenPoints;
 import org.farkas.report.coverage.Printable;
+import org.farkas.report.coverage.Site;
 import org.farkas.report.coverage.Traceability;
 import org.farkas.report.html.HtmlReport;
 import org.jspecify.annotations.NullMarked;
@@ -147,18 +150,24 @@ public final class ReportJob {
 
   /** What the results say of one line. Only the certificates that it may need are checked. */
   public LineExplanation explain(String file, int line) {
-    LineExplanation unchecked = LineQuery.find(read(_ -> false), file, line);
+    return checking(it -> LineQuery.find(it, file, line), LineExplanation::sites);
+  }
+
+  /** The same for a file, given by its absolute path. */
+  public FileCoverage file(Path path) {
+    return checking(it -> LineQuery.file(it, path.toString()), FileCoverage::sites);
+  }
+
+  private <T> T checking(Function<Coverage, T> query, Function<T, List<Site>> sites) {
+    T unchecked = query.apply(read(_ -> false));
     List<Path> certificates =
-        unchecked.sites().stream()
+        sites.apply(unchecked).stream()
             .flatMap(site -> site.targets().stream())
             .flatMap(target -> target.explanation().proofs().stream())
             .map(proof -> results.path().resolve(proof.certificate()))
             .toList();
-    if (certificates.isEmpty()) {
-      return unchecked;
-    }
     Predicate<Path> needed = unit -> certificates.stream().anyMatch(each -> each.startsWith(unit));
-    return LineQuery.find(read(needed), file, line);
+    return certificates.isEmpty() ? unchecked : query.apply(read(needed));
   }
 
   private Coverage read(Predicate<Path> checked) {

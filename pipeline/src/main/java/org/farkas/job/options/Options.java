@@ -239,6 +239,14 @@ public final class Options {
   public static final Option<Boolean> ONLY_CHECK =
       new Option<>("only-check", "", Boolean::valueOf, List.of(RUN, SAME_RESULTS), "", "");
 
+  /** Set by {@code farkas reach}: the lines whose targets are searched, with commas between. */
+  public static final Option<String> ONLY_LINES =
+      new Option<>("only-lines", "", it -> it, List.of(RUN, SAME_RESULTS), "", "");
+
+  /** Set by {@code farkas mcp}: an installed Java suite does not run in place of its copy. */
+  public static final Option<Boolean> ONLY_OWN_SUITES =
+      new Option<>("only-own-suites", "", Boolean::valueOf, List.of(RUN, SAME_RESULTS), "", "");
+
   public static final Option<String> RANGE =
       text("range", "X=LOW..HIGH", INPUTS, BY_NAME, C)
           .help(

@@ -1,8 +1,10 @@
 package org.farkas.job.project;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.TestFlaw;
 import org.farkas.job.options.Options;
@@ -17,6 +19,8 @@ import org.jspecify.annotations.NullMarked;
  * @param polish whether new tests replace the unedited ones, starting from their inputs
  * @param checks whether it is {@code farkas check}, which changes no suite
  * @param omittedOptions the stored ones that the run lacks, which may be why tests fail
+ * @param lines only their targets are searched, unless there are none
+ * @param ignoresInstalled whether only the Java suites in the output folder run
  */
 @NullMarked
 public record SuitePolicy(
@@ -25,9 +29,11 @@ public record SuitePolicy(
     boolean prune,
     boolean polish,
     boolean checks,
-    List<String> omittedOptions) {
+    List<String> omittedOptions,
+    Set<Integer> lines,
+    boolean ignoresInstalled) {
   public static final SuitePolicy KEEP =
-      new SuitePolicy(false, List.of(), false, false, false, List.of());
+      new SuitePolicy(false, List.of(), false, false, false, List.of(), Set.of(), false);
 
   private static final String UNPOLISHED =
       "the time was too short to polish some tests; --polish with a longer budget finishes"
@@ -36,14 +42,32 @@ public record SuitePolicy(
   public static SuitePolicy of(Settings settings, List<String> omittedOptions) {
     List<String> patterns = settings.all(Options.ACCEPT_ONLY);
     return settings.get(Options.ONLY_CHECK)
-        ? new SuitePolicy(false, List.of(), false, false, true, omittedOptions)
+        ? new SuitePolicy(
+            false,
+            List.of(),
+            false,
+            false,
+            true,
+            omittedOptions,
+            Set.of(),
+            settings.get(Options.ONLY_OWN_SUITES))
         : new SuitePolicy(
             settings.get(Options.ACCEPT) && patterns.isEmpty(),
             patterns,
             settings.get(Options.PRUNE),
             settings.get(Options.POLISH),
             false,
-            omittedOptions);
+            omittedOptions,
+            Stream.of(settings.get(Options.ONLY_LINES).split(",", -1))
+                .filter(it -> !it.isEmpty())
+                .map(Integer::valueOf)
+                .collect(Collectors.toSet()),
+            false);
+  }
+
+  /** Whether the run searches for the targets of a line. */
+  public boolean searches(int line) {
+    return lines.isEmpty() || lines.contains(line);
   }
 
   /** Whether it works on a suite whose code has not changed. */

@@ -3,6 +3,7 @@ package org.farkas.report.console;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.report.DiffReport;
 import org.farkas.report.DiffReport.Compared;
 import org.farkas.report.DiffReport.Place;
@@ -30,13 +31,7 @@ public final class DiffText {
 
     for (Compared each : shown) {
       text.append(
-          line(
-              ("%-9s  %-" + width + "s  %s%s")
-                  .formatted(
-                      each.verdict(),
-                      each.name(),
-                      each.place().file(),
-                      each.place().line() == 0 ? "" : ":" + each.place().line())));
+          line(("%-9s  %-" + width + "s  %s").formatted(each.verdict(), each.name(), place(each))));
       if (each.verdict() != Verdict.SAME) {
         each.details().stream().forEach(it -> text.append(line("    " + it)));
       }
@@ -48,27 +43,67 @@ public final class DiffText {
         listed(
             "Open for lack of time (raise --total-budget): ",
             report.functions().stream().filter(late).map(Compared::name).toList()));
-    text.append(listed("Added: ", report.added().stream().map(Place::name).toList()));
-    text.append(
-        listed(
-            "Not compared, because they are outside the build or the scope: ",
-            report.notCompared()));
+    text.append(others(report));
     return text
         + (text.isEmpty() ? "" : "\n")
         + line("Since %s: %s".formatted(report.old(), report.summary()));
   }
 
-  /** All of the user's text is in an indented code block, which no character can end. */
+  /** A table with a row for each example. All of the user's text is in code spans. */
   public static String markdown(DiffReport report) {
-    return "### Farkas: %s\n\n%s"
-        .formatted(
-            report.summary(),
-            (of(report)
-                    + report.errors().stream()
-                        .limit(MAX_LISTED)
-                        .map(it -> line("error: " + it))
-                        .collect(Collectors.joining()))
-                .indent(4));
+    StringBuilder text = new StringBuilder("### Farkas: %s\n\n".formatted(report.summary()));
+    if (!report.functions().isEmpty()) {
+      text.append("| verdict | function | call or reason | was | now |\n|---|---|---|---|---|\n");
+    }
+    for (Compared each : report.functions().stream().limit(MAX_ROWS).toList()) {
+      String start =
+          "| %s | %s<br>%s".formatted(each.verdict(), code(each.name()), code(place(each)));
+      if (each.differences().isEmpty()) {
+        text.append("%s | %s | | |\n".formatted(start, code(each.reason())));
+      }
+      for (DiffReport.Difference it : each.differences()) {
+        String call =
+            Stream.of(it.input(), it.what(), each.reason())
+                .filter(part -> !part.isEmpty())
+                .map(DiffText::code)
+                .collect(Collectors.joining("<br>"));
+        text.append("%s | %s | %s | %s |\n".formatted(start, call, code(it.was()), code(it.now())));
+      }
+    }
+    if (report.functions().size() > MAX_ROWS) {
+      text.append("\n... and %d more\n".formatted(report.functions().size() - MAX_ROWS));
+    }
+    String rest =
+        others(report)
+            + report.errors().stream()
+                .limit(MAX_LISTED)
+                .map(it -> line("error: " + it))
+                .collect(Collectors.joining());
+    return text + (rest.isEmpty() ? "" : "\n" + rest.indent(4));
+  }
+
+  /** A span ends only at as many backticks as it starts with. */
+  private static String code(String text) {
+    String plain = line(text).strip().replace("|", "\\|");
+    String fence = "`";
+    while (plain.contains(fence)) {
+      fence += "`";
+    }
+    return plain.isEmpty()
+        ? ""
+        : fence.length() == 1 ? fence + plain + fence : fence + " " + plain + " " + fence;
+  }
+
+  private static String place(Compared function) {
+    return function.place().file()
+        + (function.place().line() == 0 ? "" : ":" + function.place().line());
+  }
+
+  private static String others(DiffReport report) {
+    return listed("Added: ", report.added().stream().map(Place::name).toList())
+        + listed(
+            "Not compared, because they are outside the build or the scope: ",
+            report.notCompared());
   }
 
   private static String listed(String title, List<String> names) {

@@ -42,6 +42,7 @@ import org.farkas.certificate.Certificate;
 import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.exec.library.Surroundings;
 import org.farkas.exec.machine.Machine;
@@ -59,6 +60,7 @@ import org.farkas.ir.Barrier;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.job.Delivered;
+import org.farkas.job.Subject;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.Assumption;
 import org.farkas.proof.query.Outcome;
@@ -72,6 +74,7 @@ import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
 import org.farkas.replay.run.ServerPool;
 import org.farkas.replay.store.StoredSuite;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Precondition;
 import org.farkas.search.SolverFactory;
@@ -112,6 +115,7 @@ public final class ClangEngine implements UnitEngine {
   /** With so many, the fuzzer's build would take much of a named function's budget. */
   private static final int MANY_CONDITIONS = 1_000;
 
+  private volatile boolean listsVariableWrites;
   private final SourceRequest request;
   private final SolverFactory solvers;
   private final ScratchFolder scratch;
@@ -583,6 +587,12 @@ public final class ClangEngine implements UnitEngine {
     return SuiteMutants.write(suites, program, order, options);
   }
 
+  /** Runs the files of a plain suite on the mutants. Its tests are given in their order. */
+  public Map<Integer, MutantRun> runOnMutants(
+      SuiteBuild build, Map<String, String> texts, List<String> tests, Subject.Unit unit) {
+    return SuiteMutants.run(program, build, texts, tests, unit);
+  }
+
   /** See {@link org.farkas.job.UnitOutcome#draft}. */
   public Optional<Delivered> draft(Supplier<SuiteOrder> order, GenerateOptions options) {
     return suites.draft(order, options);
@@ -645,7 +655,17 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public Machine machine() {
     MachineOptions options = MachineOptions.DEFAULT.withWrap(request.wrap());
-    return new Machine(program.module(), source(), Simplifications.newContext(), options);
+    Machine machine =
+        new Machine(program.module(), source(), Simplifications.newContext(), options);
+    if (listsVariableWrites) {
+      machine.listVariableWrites();
+    }
+    return machine;
+  }
+
+  /** Lets later runs and tests check the order of writes to volatile variables. */
+  public void listVariableWrites() {
+    listsVariableWrites = true;
   }
 
   @Override

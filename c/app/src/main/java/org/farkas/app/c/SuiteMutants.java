@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -101,6 +102,50 @@ final class SuiteMutants {
 
   private Map<Integer, MutantRun> run(SuiteOrder order, TriedSuite plain, Subject.Unit unit)
       throws IOException {
+    // The order has the planned tests first, and then those of findings.
+    List<String> tests = new ArrayList<>();
+    for (int i = 0; i < order.plan().tests().size(); i++) {
+      String name = order.plan().tests().get(i).name();
+      if (order.tests().get(i).finding().isEmpty()
+          && !(plain.delivered().remarks().get(name) instanceof Remark.LeftOut)) {
+        tests.add(name);
+      }
+    }
+    Map<String, String> texts = new HashMap<>();
+    plain.delivered().files().stream()
+        .filter(it -> it.path().startsWith("tests/"))
+        .forEach(
+            it ->
+                texts.put(
+                    it.path().substring("tests/".length()),
+                    new String(it.content(), StandardCharsets.UTF_8)));
+    return run(plain.build().orElseThrow(), texts, tests, unit);
+  }
+
+  /**
+   * Runs a plain suite as the team has edited it.
+   *
+   * @param texts by the names of its files
+   * @param tests in the order in which it runs them
+   */
+  static Map<Integer, MutantRun> run(
+      Program program,
+      SuiteBuild build,
+      Map<String, String> texts,
+      List<String> tests,
+      Subject.Unit unit) {
+    try (ScratchFolder scratch = ScratchFolder.create()) {
+      try {
+        return new SuiteMutants(program, scratch.path()).run(build, texts, tests, unit);
+      } catch (IOException e) {
+        throw NativeBuild.scratchFailure(scratch.path(), e);
+      }
+    }
+  }
+
+  private Map<Integer, MutantRun> run(
+      SuiteBuild build, Map<String, String> texts, List<String> tests, Subject.Unit unit)
+      throws IOException {
     MutatedText text = program.mutated().text();
     Map<Integer, MutantRun> runs = new HashMap<>();
     List<Integer> compiled = new ArrayList<>();
@@ -114,27 +159,18 @@ final class SuiteMutants {
                 new OpenReason.Unsupported("a mutant in this line does not compile")));
       }
     }
-    // The order has the planned tests first, and then those of findings.
-    List<String> tests = new ArrayList<>();
-    for (int i = 0; i < order.plan().tests().size(); i++) {
-      String name = order.plan().tests().get(i).name();
-      if (order.tests().get(i).finding().isEmpty()
-          && !(plain.delivered().remarks().get(name) instanceof Remark.LeftOut)) {
-        tests.add(name);
-      }
-    }
-    runs.putAll(built(plain, text).run(compiled, tests, unit.whole()));
+    runs.putAll(built(build, texts, text).run(compiled, tests, unit.whole()));
     return runs;
   }
 
-  private MutantTrial built(TriedSuite plain, MutatedText text) throws IOException {
-    SuiteBuild build = plain.build().orElseThrow();
+  private MutantTrial built(SuiteBuild build, Map<String, String> texts, MutatedText text)
+      throws IOException {
     List<String> flags = new ArrayList<>(program.instrumentedFlags());
     if (!program.clangFlags().contains(LIBRARY_CHECKS)) {
       flags.remove(LIBRARY_CHECKS);
     }
     flags.addAll(Program.semanticsFlags(program.source()));
-    Path tests = written(plain.delivered(), build.parts().getFirst().source(), text);
+    Path tests = written(texts, build.parts().getFirst().source(), text);
     List<SuiteBuild.Part> parts =
         new ArrayList<>(List.of(new SuiteBuild.Part(tests.toString(), flags)));
     List<Program.Companion> others = program.companions();
@@ -168,13 +204,13 @@ final class SuiteMutants {
   }
 
   /** Writes the suite so that it includes the text with the switches in place of the source. */
-  private Path written(Delivered delivered, String name, MutatedText text) throws IOException {
-    String suite =
-        delivered.files().stream()
-            .filter(each -> each.path().equals("tests/" + name))
-            .map(each -> new String(each.content(), StandardCharsets.UTF_8))
-            .findFirst()
-            .orElseThrow();
+  private Path written(Map<String, String> texts, String name, MutatedText text)
+      throws IOException {
+    String header = name.replaceFirst("\\.\\w+$", ".h");
+    if (texts.containsKey(header)) {
+      Files.writeString(work.resolve(header), texts.get(header));
+    }
+    String suite = Objects.requireNonNull(texts.get(name));
     String source = Pattern.quote(String.valueOf(program.originalFile().getFileName()));
     // The text is preprocessed, so it holds the headers of -include already.
     String forced = cpp ? "" : "(#include \".*\"\n)*";

@@ -63,7 +63,8 @@ final class EngineInput {
         limits.polishMillis(),
         limits.strengthenMillis(),
         limits.allowance().millis(),
-        limits.allowance().millisPerTest());
+        limits.allowance().millisPerTest(),
+        flag(request.compares()));
     input.flags(request.wanted(), request.slots());
     input.flags(request.mutants(), request.mutants().length());
     input.list(api.types(), input::type);

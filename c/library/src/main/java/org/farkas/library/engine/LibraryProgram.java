@@ -60,7 +60,8 @@ public final class LibraryProgram {
               "tests.h",
               "success.h",
               "examples.h",
-              "mutants.h")
+              "mutants.h",
+              "versions.h")
           .collect(Collectors.toMap(it -> it, it -> Resources.text(LibraryProgram.class, it)));
 
   private static final List<String> RUNTIME_FLAGS =
@@ -156,10 +157,19 @@ public final class LibraryProgram {
    */
   public void addMutants(SequencedMap<Path, Path> objects) throws IOException {
     Stream<Path> others = own.stream().filter(it -> !objects.containsKey(it));
+    addCopy(Stream.concat(objects.values().stream(), others).toList(), defined);
+  }
+
+  /** Adds another version of the library as the second copy. */
+  public void addVersion(LibraryProgram other) throws IOException {
+    addCopy(other.own, other.defined);
+  }
+
+  private void addCopy(List<Path> objects, Set<String> symbols) throws IOException {
     Path copy = scratch.resolve("mutated.o");
-    join(Stream.concat(objects.values().stream(), others).toList(), copy);
+    join(objects, copy);
     change(
-        copy, "--redefine-syms=", defined.stream().map(it -> it + " " + SupportText.MUTATED + it));
+        copy, "--redefine-syms=", symbols.stream().map(it -> it + " " + SupportText.MUTATED + it));
     mutated = List.of(copy.toString());
   }
 

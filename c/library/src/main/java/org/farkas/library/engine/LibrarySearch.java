@@ -85,7 +85,14 @@ public final class LibrarySearch {
       Predicate<String> needsTest,
       Collection<String> words,
       Collection<String> samples,
-      List<Scenario> seeds) {}
+      List<Scenario> seeds,
+      boolean compares) {
+    /** The same for a program with two versions, which returns the tests on which they differ. */
+    public Request comparing(int allSlots, BitSet changed) {
+      return new Request(
+          limits, allSlots, changed, mutants, needsTest, words, samples, seeds, true);
+    }
+  }
 
   /**
    * What it has found.

@@ -58,6 +58,7 @@ static struct entry *pick_entry(void) {
     struct entry *each = shared->entries[one_in(6) ? count - 1 - below(MIN(count, 30)) : below(count)];
     if (!each || (each->faults ? cheapest[each->goals[0]] != 0 : each->owned <= 0 && each->owned_goals <= 0)) continue;
     long spent = (each->spent + WORK_PER_PICK) * (each->owned_goals > 0 || each->faults ? 1 : 4) * (each->cost >= FAILURE_COST ? 4 : 1);
+    if (each->reaches_change) spent /= 8;
     if (found++, spent < least) least = spent, best = each;
   }
   return best;
@@ -117,13 +118,14 @@ static int store(struct scenario *scenario, int cost) {
   for (int i = 0; i < run.touched_count + needed_count; i++) {
     int feature = i < run.touched_count ? feature_of(touched[i]) : needed[i - run.touched_count], goal = feature / BUCKETS;
     struct entry *holder = holders[feature], *best = cheapest[goal];
+    entry->reaches_change |= settings.compares && goal < slot_count && wanted[goal];
     if (!holder || cost < holder->cost) {
       if (holder) holder->owned--;
       holders[feature] = entry, entry->owned++;
     }
     if (counts[goal] && (!best || cost < best->cost)) {
       if (best) best->owned_goals -= !is_detail(goal);
-      else gained += is_wanted(goal);
+      else gained += is_wanted(goal) || (settings.compares && !is_detail(goal));
       cheapest[goal] = entry, entry->owned_goals += !is_detail(goal);
     }
   }
@@ -244,8 +246,11 @@ static void learn_from_fault(struct scenario *scenario) {
   }
 }
 
+static void compare_versions(const struct scenario *scenario);
+
 /* Runs a scenario, and keeps it if it shows something new or is much cheaper. Returns the number of new goals. */
 static int consider(struct scenario *scenario) {
+  if (settings.compares) compare_versions(scenario);
   if (!execute(scenario, QUICK)) return shared->failed_runs++, learn_from_fault(scenario), 0;
   int cost = cost_of(scenario);
   needed_count = 0;
@@ -338,6 +343,7 @@ static long shortened(long millis, long tests) {
 /* It has stalled when the last part of its time has added less than one goal in 200. */
 static int has_ended(void) {
   long now = now_millis();
+  if (shared->end && now >= shared->end) return 1;
   if (shared->reached > shared->reached_at_gain + shared->reached_at_gain / 200) shared->last_gain = now, shared->reached_at_gain = shared->reached;
   return now >= shortened(settings.search_millis, shared->reached / GOALS_PER_TEST) || now - shared->last_gain > settings.patience_millis + shared->last_gain / 3;
 }
@@ -345,6 +351,7 @@ static int has_ended(void) {
 static void search(void) {
   for (pid_t parent = getppid(); !has_ended() && getppid() == parent;) {
     long before = started_runs;
+    farkas_mutating = settings.compares && one_in(2);
     if (!shared->entry_count || one_in(shared->next_seed < 6 * operation_count + seed_count ? 2 : 24)) try_seeds();
     else change_entry(pick_entry());
     __sync_fetch_and_add(&shared->runs, started_runs - before);

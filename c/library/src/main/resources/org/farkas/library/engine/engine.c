@@ -19,6 +19,7 @@
 #include "tests.h"
 #include "examples.h"
 #include "mutants.h"
+#include "versions.h"
 
 #include <sys/wait.h>
 
@@ -67,6 +68,11 @@ int main(void) {
   prepare();
   now_millis();
   if (settings.search_millis == 0) on_all_workers(replay), _exit(0);
+  if (settings.compares) {
+    on_all_workers(search_differences);
+    PRINT("{\"statistics\":\"%ld comparisons and %d entries in %ld ms\"", shared->comparisons, shared->entry_count, now_millis());
+    end_line(), _exit(0);
+  }
   int restarts = on_all_workers(search), slots = 0;
   long searched = now_millis();
   is_polishing = 1;

@@ -59,6 +59,7 @@ struct step {
 
 struct operation {
   int purpose, wanted, sets_up, count;
+  unsigned comparisons[2], differences[2]; /* the mismatches that were examined and printed: values, and faults */
   struct parameter parameters[MAX_PARAMETERS + 1];
   int use_count, *uses; /* among the example steps */
   /* Learnt from runs. */
@@ -73,7 +74,7 @@ struct scenario {
 
 /* A scenario of the corpus. Its steps are packed. */
 struct entry {
-  int cost, count, goal_count, faults;
+  int cost, count, goal_count, faults, reaches_change;
   int owned, owned_goals; /* for how many features and goals it is the cheapest */
   long spent;
   byte *steps;
@@ -97,7 +98,7 @@ enum { MAX_ENTRIES = 1 << 17, MAX_FAULTS = 64 };
 
 /* Workers take no locks, because one may die at any time. A lost update costs only a little work. */
 static struct shared {
-  long used, runs, failed_runs, work, last_gain, reached, reached_at_gain, leaking, unstable;
+  long used, runs, failed_runs, work, last_gain, reached, reached_at_gain, leaking, unstable, comparisons, end;
   int entry_count, next_seed, next_test, next_example, next_challenger, killer_count, output_count, unpolished;
   struct entry *entries[MAX_ENTRIES];
   const text *outputs[256];
@@ -105,7 +106,7 @@ static struct shared {
 } *const shared = (void *)ARENA;
 
 static struct {
-  long seed, workers, counted, search_millis, patience_millis, polish_millis, strengthen_millis, deadline_millis, millis_per_test;
+  long seed, workers, counted, search_millis, patience_millis, polish_millis, strengthen_millis, deadline_millis, millis_per_test, compares;
 } settings;
 static int slot_count, goal_count, type_count, operation_count, word_count, sample_count, example_count, seed_count, mutant_count;
 static struct type *types;

@@ -72,26 +72,34 @@ final class AccessObserver {
 
   /** A volatile store has been made. */
   void stored(MemoryObject object, long offset, Op.Store op, boolean inSetUp) {
-    InputObject input = object.input().orElse(null);
-    if (input != null) {
-      volatileSpans.add(List.of(input.id(), new Accesses.Span(offset, op.width() / Byte.SIZE)));
+    Optional<InputObject> input = object.input();
+    int id =
+        input
+            .map(InputObject::id)
+            .orElseGet(
+                () -> x.listsVariableWrites ? x.state.inputState().objects().indexOf(object) : -1);
+    if (id < 0) {
+      return;
     }
+    Accesses.Span span = new Accesses.Span(offset, op.width() / Byte.SIZE);
+    volatileSpans.add(List.of(id, span));
     if (listable
         && !inSetUp
         && (unit.isEmpty() || x.state.depth() >= unitDepth)
-        && input != null
-        && (input.origin() instanceof InputObject.Fixed
-            || (input.origin() instanceof InputObject.Pointee
-                && !input.elementType().containsPointer()))) {
-      registers.add(
-          new Accesses.Write(
-              input.id(), new Accesses.Span(offset, op.width() / Byte.SIZE), x.bits(op.value())));
+        && input.map(AccessObserver::mayBeDevice).orElse(true)) {
+      registers.add(new Accesses.Write(id, span, x.bits(op.value())));
       // Under clang, a suite cannot see an atomic update.
       listable =
           x.reference(op.value()) == null
               && !op.isAtomicUpdate()
               && registers.size() <= Accesses.MAX_WRITES;
     }
+  }
+
+  private static boolean mayBeDevice(InputObject input) {
+    return input.origin() instanceof InputObject.Fixed
+        || (input.origin() instanceof InputObject.Pointee
+            && !input.elementType().containsPointer());
   }
 
   /** Whether the run may have checks that the contents of its objects do not give. */

@@ -25,6 +25,9 @@ final class Execution {
   /** See {@link Machine#takeLikelyResults}. */
   boolean takesLikelyResults;
 
+  /** See {@link Machine#listVariableWrites}. */
+  boolean listsVariableWrites;
+
   final ProgramImage program;
   final TermContext terms;
   final Addresses addresses;

@@ -39,6 +39,7 @@ final class FastAccess {
   boolean store(MemoryObject object, long offset, Op.Store op, long value) {
     int size = (op.width() + 7) >>> 3;
     if (object.constant()
+        || (op.isVolatile() && x.listsVariableWrites)
         || accessible(object, offset, size, op.alignBytes()) == null
         || !x.program.unreadable(x.memory(), object).isEmpty()) {
       return false;

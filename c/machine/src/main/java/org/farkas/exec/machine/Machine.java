@@ -174,6 +174,16 @@ public final class Machine {
     execution.takesLikelyResults = true;
   }
 
+  /** Lists the writes to volatile variables like those to device registers. */
+  public void listVariableWrites() {
+    execution.listsVariableWrites = true;
+  }
+
+  /** The type of a function, or of the stub of a function pointer. */
+  public Optional<CType.Function> stubType(String name) {
+    return new StubObjects(program).typeOf(name);
+  }
+
   public Module module() {
     return program.module();
   }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.NullMarked;
 /** A scenario in one line, such as {@code put(&queue, 3) with queue = {.size = 1}}. */
 @NullMarked
 public final class ScenarioText {
+  private static final Pattern RUN = Pattern.compile("(?s)(.)\\1{15,}+");
+
   private final Scenario scenario;
   private final List<String> named = new ArrayList<>();
 
@@ -39,6 +42,23 @@ public final class ScenarioText {
                         ? "\\" + (char) it
                         : it < ' ' || it > '~' ? "\\%03o".formatted(it) : Character.toString(it))
         .collect(Collectors.joining("", "\"", "\""));
+  }
+
+  /** Such as {@code "ab" + 160 times 'a'}. */
+  private static String withoutRuns(String text) {
+    List<String> parts = new ArrayList<>();
+    int done = 0;
+    for (MatchResult run : RUN.matcher(text).results().toList()) {
+      if (run.start() > done) {
+        parts.add(quoted(text.substring(done, run.start())));
+      }
+      parts.add(run.group().length() + " times " + quoted(run.group(1)).replaceAll("^\"|\"$", "'"));
+      done = run.end();
+    }
+    if (done < text.length() || parts.isEmpty()) {
+      parts.add(quoted(text.substring(done)));
+    }
+    return String.join(" + ", parts);
   }
 
   private String text() {
@@ -87,7 +107,7 @@ public final class ScenarioText {
   private String value(ScenarioValue value) {
     return switch (value) {
       case ScenarioValue.Scalar it -> it.text();
-      case ScenarioValue.Text it -> quoted(it.text());
+      case ScenarioValue.Text it -> withoutRuns(it.text());
       case ScenarioValue.Bytes it ->
           "[%d]{%s}"
               .formatted(

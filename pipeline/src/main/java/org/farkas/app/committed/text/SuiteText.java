@@ -68,7 +68,7 @@ public final class SuiteText {
   }
 
   /** The name of a test that an annotation or a macro declares. */
-  private Optional<String> registered(Piece piece) {
+  Optional<String> registered(Piece piece) {
     Tokens tokens = piece.tokens();
     if (isJava()) {
       int annotation = tokens.next(0, ANNOTATIONS);

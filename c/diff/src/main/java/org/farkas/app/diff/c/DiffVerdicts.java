@@ -47,12 +47,12 @@ final class DiffVerdicts {
     return Objects.requireNonNull(verdicts.get(pair));
   }
 
-  /** Confirms the examples, and passes them on to the functions that tests cannot call. */
+  /** Confirms the examples, and passes them on to the callees that have none of their own. */
   void settle(Open before, Open after) {
     confirm(before, after);
     proved().forEach(project.same::add);
     pairs.stream()
-        .filter(it -> !it.callable() && verdict(it).verdict() == Verdict.OPEN)
+        .filter(it -> (it.edited() || !it.callable()) && verdict(it).verdict() == Verdict.OPEN)
         .forEach(this::throughCallers);
   }
 
@@ -112,6 +112,7 @@ final class DiffVerdicts {
                     hasOtherCause(it, pair),
                     verdict(it).differences()))
         .min(Comparator.comparing(Compared::verdict))
+        .filter(it -> !pair.callable() || it.verdict() == Verdict.DIFFERENT)
         .ifPresent(it -> put(pair, it));
   }
 

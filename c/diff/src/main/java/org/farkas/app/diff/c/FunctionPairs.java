@@ -172,6 +172,20 @@ final class FunctionPairs {
     module.project.paired.addAll(symbols);
     ChangedTypes types = new ChangedTypes();
     boolean callable = types.add(old, now);
+    // The enumerations of headers get their rows from DeclarationChanges.
+    types
+        .moves()
+        .forEach(
+            (type, move) -> {
+              if (job.changed.stream().noneMatch(FileKind.HEADER::has)) {
+                module.project.renumbered.add(now.name());
+                job.leaveOpen(
+                    type,
+                    module.file,
+                    0,
+                    move + "; stored numbers and other programs are not compared");
+              }
+            });
     boolean resigned =
         now.cpp().isPresent() ? types.reinterprets() : !signs(old).equals(signs(now));
     boolean rewritten =

@@ -46,8 +46,14 @@ public final class ProjectDiff {
   /** The symbols of the functions that modules have matched. */
   final Set<String> paired = ConcurrentHashMap.newKeySet();
 
+  /** The functions with a renumbered enumeration that no header names. */
+  final Set<String> renumbered = ConcurrentHashMap.newKeySet();
+
   /** The functions of headers that a module has taken. */
   final Set<List<Object>> claimed = new HashSet<>();
+
+  /** The symbols with other code of their own. */
+  private final Set<String> edits = new HashSet<>();
 
   private ProjectDiff(DiffJob job, CProject old, CProject current) {
     this.job = job;
@@ -62,10 +68,12 @@ public final class ProjectDiff {
   /**
    * Asks both builds, and compares.
    *
+   * @param committed the output folder of the suites
    * @param options gives those of the run for an output folder
    */
   public static void run(
       DiffJob job,
+      Path committed,
       CProject.Selection selection,
       Function<Path, ProjectOptions> options,
       Function<Path, ModuleOptions> modules,
@@ -86,7 +94,9 @@ public final class ProjectDiff {
             new CProject(build.current(), options.apply(out), modules, job.user, job.whole);
         CProject earlier = old.result()) {
       new ProjectDiff(job, earlier, current)
-          .compare(selection.includes().isEmpty() && !selection.isOneFile(), withLibrary);
+          .compare(
+              selection.includes().isEmpty() && !selection.isOneFile(),
+              Optional.of(committed).filter(_ -> withLibrary));
     }
   }
 
@@ -121,7 +131,7 @@ public final class ProjectDiff {
     }
   }
 
-  private void compare(boolean wholeProject, boolean withLibrary) {
+  private void compare(boolean wholeProject, Optional<Path> librarySuites) {
     long start = job.whole.nowMillis();
     exported(before, after, it -> job.add(Compared.removed(it)));
     exported(after, before, job::added);
@@ -139,6 +149,7 @@ public final class ProjectDiff {
       boolean first = unread.removeAll(Set.copyOf(after.code(file).bitcode().files()));
       for (Path old : predecessors(file)) {
         ModuleDiff module = new ModuleDiff(this, old, file);
+        edits.addAll(module.changes.edited());
         if (first || module.hasOwnChanges()) {
           job.attempt(job.root.relativize(file).toString(), () -> module.run(job.whole));
         } else {
@@ -152,9 +163,7 @@ public final class ProjectDiff {
         job.attempt(job.root.relativize(each.file).toString(), () -> each.run(rest));
       }
     }
-    if (withLibrary) {
-      job.attempt("the library", new LibraryDiff(this)::run);
-    }
+    librarySuites.ifPresent(it -> job.attempt("the library", new LibraryDiff(this, it)::run));
     if (!job.whole.cancelled()) {
       List<Path> touched =
           files.touched.stream()
@@ -165,6 +174,13 @@ public final class ProjectDiff {
       new LinkChanges(this).report(touched);
       build.report(wholeProject);
     }
+  }
+
+  /**
+   * Whether only one function or variable has changed, apart from those that are proved the same.
+   */
+  boolean hasOneEdit() {
+    return edits.stream().filter(it -> !same.contains(it)).count() == 1;
   }
 
   private static String stem(Path file) {

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.farkas.search.shrink.InputCell;
 import org.farkas.source.CType;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.InputVector;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,6 +24,8 @@ import org.jspecify.annotations.NullMarked;
 public final class ChangedTypes {
   private final Set<List<CType>> seen = new HashSet<>();
   private final Set<CType.Field> hidden = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<CType> renumbered = new HashSet<>();
+  private final Map<String, String> moves = new TreeMap<>();
   private boolean reinterprets;
 
   /** Returns whether a value of one type can stand for one of the other. */
@@ -30,9 +35,16 @@ public final class ChangedTypes {
           case CType.Enumeration old when after instanceof CType.Enumeration now -> {
             Map<String, Long> values = new HashMap<>();
             now.constants().forEach(it -> values.put(it.name(), it.value()));
-            reinterprets |=
-                old.constants().stream()
-                    .anyMatch(it -> values.getOrDefault(it.name(), it.value()) != it.value());
+            for (var each : old.constants()) {
+              long value = values.getOrDefault(each.name(), each.value());
+              if (value != each.value()) {
+                reinterprets = true;
+                renumbered.addAll(List.of(old, now));
+                moves.putIfAbsent(
+                    now.spelling(),
+                    "%s was %d, and is now %d".formatted(each.name(), each.value(), value));
+              }
+            }
             yield true;
           }
           case CType.Int old when after instanceof CType.Int now -> {
@@ -108,7 +120,27 @@ public final class ChangedTypes {
     return hidden.contains(member);
   }
 
-  boolean hidesAny() {
+  /** By the name of an enumeration, its first constant that has another number now. */
+  public Map<String, String> moves() {
+    return moves;
+  }
+
+  /** Whether inputs have a number without a name where only names correspond. */
+  boolean hasUnnamedNumber(InputVector inputs) {
+    return !renumbered.isEmpty()
+        && IntStream.range(0, inputs.objectCount())
+            .mapToObj(inputs::object)
+            .flatMap(InputCell::of)
+            .anyMatch(
+                it ->
+                    it.cell().type() instanceof CType.Enumeration type
+                        && renumbered.contains(type)
+                        && it.bits(inputs) != 0
+                        && type.constants().stream()
+                            .noneMatch(each -> it.encode(each.value()) == it.bits(inputs)));
+  }
+
+  public boolean hidesAny() {
     return !hidden.isEmpty();
   }
 }

@@ -107,10 +107,10 @@ final class CheckedValues {
               it.expected().stream()
                   .map(
                       each ->
-                          "%s+%d = %d"
+                          "%s%s = %d"
                               .formatted(
                                   inputs.object(each.object()).name(),
-                                  each.span().offset(),
+                                  each.span().offset() == 0 ? "" : "+" + each.span().offset(),
                                   each.value()))
                   .toList()
                   .toString(),
@@ -163,7 +163,7 @@ final class CheckedValues {
 
   private void arguments(ObservedCall call, int number) {
     List<CType> types =
-        side.source.function(call.function()).map(it -> it.type().parameters()).orElse(List.of());
+        side.runs.machine().stubType(call.function()).map(it -> it.parameters()).orElse(List.of());
     new TreeMap<>(call.values())
         .forEach(
             (index, value) -> {

@@ -86,6 +86,7 @@ final class Side implements AutoCloseable {
     this.options = module.options().of(function.name());
     this.compared =
         source.variables().stream().filter(it -> state.compared.contains(it.irName())).toList();
+    engine.listVariableWrites();
     this.machine = engine.machine();
     machine.takeLikelyResults();
     TestPlanner planner =
@@ -229,7 +230,8 @@ final class Side implements AutoCloseable {
           return Optional.of(own.inputs(layout, source))
               .filter(
                   it ->
-                      ContractWalk.keeps(it, task.options())
+                      !types.hasUnnamedNumber(it)
+                          && ContractWalk.keeps(it, task.options())
                           && Precondition.meant(task, machine, it));
         }
       } catch (SeedFit.Misfit _) {

@@ -191,7 +191,22 @@ public final class SuiteUpdate {
         files(draft.map(Draft::others).orElse(delivered.files())),
         remarks,
         delivered.problem(),
-        unit -> ofDeliveredText(delivered.mutants().apply(unit), draft));
+        unit ->
+            result
+                .filter(it -> it.build().framework().equals("plain") && hasTeamTests(it))
+                .map(
+                    it ->
+                        review
+                            .code
+                            .engine()
+                            .runOnMutants(
+                                it.build(), it.text().texts(), it.text().listedTests(), unit))
+                .orElseGet(() -> ofDeliveredText(delivered.mutants().apply(unit), draft)));
+  }
+
+  private boolean hasTeamTests(Draft suite) {
+    return suite.text().listedTests().stream()
+        .anyMatch(it -> !staying.containsKey(it) && !added.containsKey(it));
   }
 
   /** Empty if nothing is left of the suite. */

@@ -103,7 +103,7 @@ record LibraryFaults(OpenLibrary library) {
     return List.copyOf(best.values());
   }
 
-  private boolean fits(Scenario.Operation step) {
+  boolean fits(Scenario.Operation step) {
     return library
         .api()
         .operation(step)

@@ -122,7 +122,11 @@ final class LibraryRecord {
   }
 
   Stream<Scenario> scenarios() {
-    return before.sections().stream()
+    return scenarios(before);
+  }
+
+  static Stream<Scenario> scenarios(SuiteRecord record) {
+    return record.sections().stream()
         .flatMap(
             it ->
                 it.entries().stream()

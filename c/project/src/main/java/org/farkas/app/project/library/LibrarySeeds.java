@@ -115,10 +115,11 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
         Stream.concat(
                 stored,
                 library.callOrders().map(it -> LibrarySearch.scenario(it, new LinkedHashMap<>())))
-            .toList());
+            .toList(),
+        false);
   }
 
-  private int slots() {
+  int slots() {
     return library.marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
   }
 
@@ -132,6 +133,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
         _ -> false,
         List.of(),
         List.of(),
-        scenarios);
+        scenarios,
+        false);
   }
 }

@@ -118,7 +118,7 @@ public final class ModuleRun {
   private void open() {
     module.engine.keepMutantsOf(Set.copyOf(module.functions));
     judged.ifPresent(_ -> module.status(time, "measuring its suite"));
-    module.keep(new KeptSuite(module, judged, options, time), options.policy().checks());
+    module.keep(new KeptSuite(module, judged, options, time), options.policy());
     if (options.onlyMeasures()) {
       return;
     }
@@ -126,6 +126,7 @@ public final class ModuleRun {
         module.functions.stream()
             .filter(each -> module.isCallable(each) || module.engine.hasAnyState(each))
             .filter(module::hasWork)
+            .filter(this::isAskedFor)
             .toList()) {
       searches.put(
           name,
@@ -137,6 +138,14 @@ public final class ModuleRun {
               target -> verdicts.fromCallers(target).isPresent()));
     }
     searches.values().stream().filter(_ -> tentative).forEach(each -> each.store().hold());
+  }
+
+  /** A search for some lines leaves out the functions that have neither them nor tests. */
+  private boolean isAskedFor(String function) {
+    return options.policy().lines().isEmpty()
+        || module.suite().hasTestsOf(function)
+        || module.ledger(module.scopeOf(function)).targets().stream()
+            .anyMatch(it -> options.policy().searches(it.where().line()));
   }
 
   /**

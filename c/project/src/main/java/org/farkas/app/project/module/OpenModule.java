@@ -28,6 +28,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.job.UserInterface;
+import org.farkas.job.project.SuitePolicy;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.Mutant;
 import org.farkas.report.ModuleReport;
@@ -196,7 +197,8 @@ public final class OpenModule implements ModuleCode {
   }
 
   /** Takes the reviewed suite, before any search is made. */
-  void keep(KeptSuite reviewed, boolean checks) {
+  void keep(KeptSuite reviewed, SuitePolicy policy) {
+    boolean checks = policy.checks();
     suite = reviewed;
     if (!reviewed.measured().isEmpty()) {
       existing =
@@ -225,6 +227,11 @@ public final class OpenModule implements ModuleCode {
       }
     } else if (checks) {
       settled.addAll(targets().targets());
+    }
+    if (!policy.lines().isEmpty()) {
+      targets().targets().stream()
+          .filter(it -> !policy.searches(it.where().line()))
+          .forEach(settled::add);
     }
   }
 

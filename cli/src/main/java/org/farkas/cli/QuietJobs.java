@@ -1,0 +1,113 @@
+package org.farkas.cli;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import org.farkas.app.committed.CommittedFolder;
+import org.farkas.app.questions.Jobs;
+import org.farkas.app.questions.OpenProject;
+import org.farkas.app.report.ReportJob;
+import org.farkas.base.Budget;
+import org.farkas.base.DiagnosticException;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.options.Option;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
+import org.farkas.job.options.Settings;
+import org.farkas.report.DiffReport;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The commands for the questions about a project.
+ *
+ * @param given the options that the user has given for all questions
+ */
+@NullMarked
+record QuietJobs(Session session, FileArguments project, Settings given) implements Jobs {
+  /** The options of {@code farkas mcp} and {@code farkas reach}. */
+  static final List<Option<?>> OPTIONS =
+      List.of(
+          Options.OUT,
+          Options.BUILD,
+          Options.PRESET,
+          Options.CMAKE_ARG,
+          Options.CLASS_PATH,
+          Options.CONFIG,
+          Options.JOBS);
+
+  /** A relative output folder starts at the project, because editors choose any working folder. */
+  static QuietJobs of(Session session, String folder, Settings given) {
+    FileArguments project = new FileArguments();
+    project.file = folder;
+    if (!Files.isDirectory(project.path())) {
+      throw DiagnosticException.user(
+          "file-missing", "there is no folder " + folder, "name the root of the project");
+    }
+    Settings all = CodeUnderTest.of(project, given).configuration().settings();
+    Path out = all.find(Options.OUT).orElse(project.path().resolve(all.get(Options.OUT)));
+    return new QuietJobs(session, project, given.overriddenBy(in(out)));
+  }
+
+  private static Settings in(Path out) {
+    return new Settings(List.of(new Setting(Options.OUT, out.toString())));
+  }
+
+  OpenProject open() {
+    CodeUnderTest code = CodeUnderTest.of(project, given);
+    return new OpenProject(project.path(), code.isJava(), code.configuration().settings());
+  }
+
+  /** The same for one question, which can be cancelled and says what it is doing. */
+  QuietJobs within(Budget budget, Consumer<String> statuses) {
+    return new QuietJobs(
+        new Session(
+            TerminalConsole.silent(statuses), session.engines(), budget, session.clangFlags()),
+        project,
+        given);
+  }
+
+  @Override
+  public void run(Path out, Settings settings) {
+    CommittedFolder committed = new CommittedFolder(out);
+    List<String> flags =
+        committed.exists() && session.clangFlags().isEmpty()
+            ? CheckCommand.recordedFlags(committed)
+            : session.clangFlags();
+    ExitStatus status =
+        new GenerateCommand.Line(project, settings.overriddenBy(given).overriddenBy(in(out)))
+            .run(new Session(session.console(), session.engines(), session.budget(), flags));
+    requireNoInterrupt();
+    if (status.compareTo(ExitStatus.OPEN) > 0) {
+      throw new DiagnosticException(session.console().firstError().orElseThrow());
+    }
+  }
+
+  private void requireNoInterrupt() {
+    if (session.budget().cancelled()) {
+      throw new CancellationException();
+    }
+  }
+
+  @Override
+  public ReportJob reports(Path out) {
+    return new ReportJob(
+        out, Optional.empty(), ResultArguments.languages(session, true), session.console());
+  }
+
+  @Override
+  public DiffReport diff(String old, List<String> functions, Path out, Settings settings) {
+    DiffReport report =
+        DiffCommand.run(
+                session,
+                old,
+                project,
+                functions,
+                given.overriddenBy(settings).overriddenBy(in(out)))
+            .report();
+    requireNoInterrupt();
+    return report;
+  }
+}

@@ -1,0 +1,2 @@
+/** The server of {@code farkas mcp}. */
+package org.farkas.cli.mcp;

@@ -1,0 +1,51 @@
+package org.farkas.cli.mcp;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.farkas.cli.fixtures.RepositoryFixture;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
+import org.junit.jupiter.api.Test;
+
+/** The assertions are in {@code mcp-client.cjs}. */
+class McpClientTest extends RepositoryFixture {
+  @Test
+  void theOfficialClientUsesAllTools() throws Exception {
+    drive(4);
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void manyCallsLeaveNoProcessAndNeedNoMoreMemory() throws Exception {
+    drive(200);
+  }
+
+  private void drive(int furtherCalls) throws Exception {
+    Tools.require("node", "git");
+    Tools.require(
+        Optional.ofNullable(System.getenv("NODE_PATH"))
+            .filter(it -> Files.exists(Path.of(it, "@modelcontextprotocol/sdk")))
+            .isPresent(),
+        "@modelcontextprotocol/sdk in NODE_PATH");
+    file(
+        "fee.c",
+        """
+        int fee(int minutes)
+        {
+            if (minutes > 30)
+                return 200;
+            return 0;
+        }
+        """);
+    generateAndCommit("--library=off");
+
+    must(
+        "FARKAS_NO_BUILD=1 node '%s' '%s' %d"
+            .formatted(
+                Path.of("src/test/resources/mcp-client.cjs").toRealPath(),
+                Path.of("../farkas").toRealPath(),
+                furtherCalls));
+  }
+}

@@ -1,0 +1,19 @@
+package org.farkas.app.questions;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.farkas.app.report.ReportJob;
+import org.farkas.job.options.Settings;
+import org.farkas.report.DiffReport;
+import org.jspecify.annotations.NullMarked;
+
+/** The commands that answer questions. They work on a given output folder, and print nothing. */
+@NullMarked
+public interface Jobs {
+  /** Runs {@code check}, or {@code generate} if the settings allow searches. */
+  void run(Path out, Settings settings);
+
+  ReportJob reports(Path out);
+
+  DiffReport diff(String old, List<String> functions, Path out, Settings settings);
+}
