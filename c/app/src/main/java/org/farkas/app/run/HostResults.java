@@ -22,12 +22,17 @@ final class HostResults {
           "(?:1\\.\\.|\\[=+\\] (?:\\w+: )?|OK \\(|\\d+%: Checks: |(?=\\d+ Tests \\d+"
               + " Failures))(\\d{1,9})\\b");
 
+  private static final Pattern START = Pattern.compile("\\[ RUN      ] (.+)");
+
   private final ResultSyntax syntax;
   private final List<String> names;
   private final List<TestOutcome> outcomes = new ArrayList<>();
   private final Set<String> judged = new HashSet<>();
   private TestLog log = new TestLog();
   private boolean failing;
+
+  /** The title of the test that has started. GoogleTest does not keep the order of the names. */
+  private Optional<String> running = Optional.empty();
 
   /**
    * How many tests the program says it has. The preprocessor may have removed some of the names.
@@ -52,6 +57,10 @@ final class HostResults {
       Status passing = tap.get().skipped().isPresent() ? Status.SKIPPED : Status.PASSED;
       add(tap.get().title(), tap.get().ok() ? passing : kindOfFailure(), "");
       return true;
+    }
+    Matcher start = START.matcher(line);
+    if (start.matches()) {
+      running = Optional.of(start.group(1));
     }
     failing |= syntax.failure(line);
     if (verdict(syntax.skipped, line, Status.SKIPPED)
@@ -96,6 +105,7 @@ final class HostResults {
     outcomes.add(log.outcome(outcomes.size() + 1, title, status, cause));
     log = new TestLog();
     failing = false;
+    running = Optional.empty();
   }
 
   /**
@@ -107,12 +117,19 @@ final class HostResults {
   List<TestOutcome> finish(boolean clean, Status status, String ending) {
     int expected = Math.min(names.size(), Math.max(1, announced));
     if (outcomes.size() < expected) {
-      add(names.get(outcomes.size()), status, ending);
+      add(running.orElse(names.get(outcomes.size())), status, ending);
     } else if (!clean && outcomes.stream().allMatch(TestOutcome::passed)) {
       add(outcomes.removeLast().title(), status, ending + " after its last test");
     }
+    List<String> waiting = new ArrayList<>(names);
+    for (TestOutcome each : outcomes) {
+      waiting.remove(Math.max(0, waiting.indexOf(each.title().replaceFirst("^\\w+\\.", ""))));
+      if (waiting.isEmpty()) {
+        break;
+      }
+    }
     while (outcomes.size() < expected) {
-      add(names.get(outcomes.size()), Status.NOT_RUN, ending + " before this test");
+      add(waiting.removeFirst(), Status.NOT_RUN, ending + " before this test");
     }
     return outcomes;
   }

@@ -121,6 +121,13 @@ final class LibraryTrial {
           && outcome.tests().stream().noneMatch(it -> it.status() == TestOutcome.Status.NOT_RUN)) {
         return result;
       }
+      // If the framework names no test that has ended the program, it was the first.
+      if (outcome.end() == CommittedSuite.End.RAN
+          && !context.whole().cancelled()
+          && names.stream()
+              .noneMatch(it -> result.slots.containsKey(it) || result.failed.containsKey(it))) {
+        result.failed.put(names.getFirst(), "ends the program");
+      }
       left =
           left.without(
               Stream.of(result.failed, result.notBuilt, result.slots)
