@@ -14,9 +14,7 @@ import picocli.CommandLine.Parameters;
 /** {@code farkas mcp}. */
 @Command(
     name = "mcp",
-    description =
-        "Serves the tools gaps, reach, judge and compare to an editor or a coding agent, by the"
-            + " Model Context Protocol over standard input and output.",
+    description = "Serves the tools gaps, reach, judge and compare by the Model Context Protocol.",
     customSynopsis = "farkas mcp [OPTION]... [PATH] [-- CLANG-FLAG...]")
 @NullMarked
 final class McpCommand extends Subcommand {

@@ -2,6 +2,7 @@ package org.farkas.app.project.module;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.entry.ImpossibleValues;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObservedCall;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -52,6 +54,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ModuleRun {
   private static final long REPLACEMENT_MILLIS = 2_000;
   private static final int FIRST_TESTS = 40;
+  private static final long MAX_INSTRUCTIONS_TO_STOP = 200_000;
 
   /** The parts of the time for polishing. */
   private static final double PROOFS_PART = 0.1;
@@ -250,8 +253,23 @@ public final class ModuleRun {
     time.forEach(Rank.DELIVERY, all, each -> each.finish(complete));
   }
 
+  /** The call in which a test stops gets no answer. */
+  private Map<String, Integer> answeredCalls(Candidate test) {
+    Map<String, Integer> calls = new HashMap<>(test.run().stubCalls());
+    int stop = test.inputs().stop().stubCall();
+    if (stop > 0) {
+      module.engine.machine().calls(test.inputs(), MAX_INSTRUCTIONS_TO_STOP).stream()
+          .map(ObservedCall::function)
+          .filter(calls::containsKey)
+          .skip(stop - 1)
+          .findFirst()
+          .ifPresent(it -> calls.merge(it, -1, Integer::sum));
+    }
+    return calls;
+  }
+
   private void countFlaws(Candidate test) {
-    if (module.engine.stubFailures().unplanned(test.inputs(), test.run().stubCalls()) > 0) {
+    if (module.engine.stubFailures().unplanned(test.inputs(), answeredCalls(test)) > 0) {
       TestFlaw.UNPLANNED_FAILURE.add(1);
       DebugLog.log(
           "%s: a stub of a test fails unplanned: %s",
