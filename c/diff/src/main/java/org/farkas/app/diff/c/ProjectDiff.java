@@ -212,11 +212,16 @@ public final class ProjectDiff {
             .anyMatch(it -> !it.exports(symbol) && it.definitions().containsKey(symbol));
   }
 
-  /** The public functions of the files that only one version has. */
+  /** The public functions of the files that only one version has. A failed build lacks no file. */
   private void exported(ProjectVersion own, ProjectVersion other, Consumer<Place> action) {
+    boolean guessed =
+        Stream.of(own, other).anyMatch(it -> it.project.build().problem().isPresent());
     own.compiled.forEach(
         (file, code) -> {
-          if (own.inScope.contains(file) && !other.sources.containsKey(file)) {
+          boolean inBoth = Files.exists(file) && Files.exists(job.versions.old(file));
+          if (own.inScope.contains(file)
+              && !other.sources.containsKey(file)
+              && !(guessed && inBoth)) {
             code.exportedFunctions().stream()
                 .filter(it -> !hasMoved(own, other, it))
                 .forEach(it -> action.accept(place(code, file, it)));
