@@ -1,6 +1,7 @@
 package org.farkas.app.questions;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,31 +19,81 @@ import org.jspecify.annotations.NullMarked;
 /** Runs the suite of a file with and without a test that the caller has written. */
 @NullMarked
 record TestJudge(OpenProject project, Path file, Jobs jobs) {
+  /** A suite with the test, and what has become of it. */
+  private record Attempt(
+      Suite suite,
+      GivenTest test,
+      Suite with,
+      FileResults results,
+      Optional<ModuleReport.Change> failure) {
+    boolean builds() {
+      return failure.filter(it -> !it.compared()).isEmpty();
+    }
+  }
+
+  /** The test goes into the suite that has its name, or else into the first in which it builds. */
   Answers.Judgement judgement(String code) {
-    Suite suite =
-        project
-            .checked(file, "", jobs)
-            .suite()
-            .orElseThrow(
-                () ->
-                    DiagnosticException.user(
-                        "no-suite-for-test",
-                        file.getFileName() + " has no suite that could hold the test",
-                        "run farkas generate first"));
+    List<Suite> suites =
+        project.checked(file, "", jobs).suites().stream()
+            .sorted(
+                Comparator.comparing(
+                    it -> !it.text().tests().contains(new GivenTest(it.text(), code).name())))
+            .toList();
+    if (suites.isEmpty()) {
+      throw DiagnosticException.user(
+          "no-suite-for-test",
+          file.getFileName() + " has no suite that could hold the test",
+          "run farkas generate first");
+    }
+    Attempt first = attempt(suites.getFirst(), code);
+    Attempt chosen =
+        first.builds()
+            ? first
+            : suites.stream()
+                .skip(1)
+                .map(it -> attempt(it, code))
+                .filter(Attempt::builds)
+                .findFirst()
+                .orElse(first);
+    return chosen
+        .failure
+        .map(
+            it ->
+                new Answers.Judgement(
+                    chosen.test.name(),
+                    false,
+                    it.cause(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    "",
+                    ""))
+        .orElseGet(() -> effects(chosen));
+  }
+
+  private Attempt attempt(Suite suite, String code) {
     GivenTest test = new GivenTest(suite.text(), code);
     Suite with = suite.with(test.inSuite());
-    String criterion = suite.meetsMutants() ? "mutation" : "";
-    FileResults after = run(with, criterion);
-    Optional<String> failure =
+    FileResults results = run(with, "");
+    return new Attempt(
+        suite,
+        test,
+        with,
+        results,
         Stream.of(suite.path(), "")
-            .flatMap(it -> after.changes().getOrDefault(it, List.of()).stream())
+            .flatMap(it -> results.changes().getOrDefault(it, List.of()).stream())
             .filter(it -> !it.compared() || with.test(it.test()).equals(Optional.of(test.name())))
-            .map(ModuleReport.Change::cause)
-            .findFirst();
-    if (failure.isPresent()) {
-      return new Answers.Judgement(
-          test.name(), false, failure.get(), List.of(), List.of(), List.of(), List.of(), "", "");
-    }
+            .findFirst());
+  }
+
+  /** Mutants take most of the time, so only a passing test meets them. */
+  private Answers.Judgement effects(Attempt passed) {
+    Suite suite = passed.suite;
+    Suite with = passed.with;
+    GivenTest test = passed.test;
+    String criterion = suite.meetsMutants() ? "mutation" : "";
+    FileResults after = suite.meetsMutants() ? run(with, criterion) : passed.results;
     // A test that the suite holds already is compared with its absence.
     boolean isThere = with.text().hasCodeOf(suite.text());
     FileResults before =
