@@ -20,16 +20,12 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What a job has found for one source file.
  *
- * @param suite its own, or else that of its library
- * @param suites all that have run
+ * @param suites all that have run, its own before those of libraries
  * @param changes by the path of a suite, the tests that fail or do not build
  */
 @NullMarked
 record FileResults(
-    FileCoverage file,
-    Optional<Suite> suite,
-    List<Suite> suites,
-    Map<String, List<ModuleReport.Change>> changes) {
+    FileCoverage file, List<Suite> suites, Map<String, List<ModuleReport.Change>> changes) {
   static FileResults read(Path out, Path source, ReportJob reports) {
     FileCoverage file = reports.file(source);
     JsonNode project = RecordJson.tree(out.resolve(ProjectJson.FILE_NAME));
@@ -59,7 +55,12 @@ record FileResults(
           .forEach(
               changes.computeIfAbsent(part.path("suite").asText(""), _ -> new ArrayList<>())::add);
     }
-    return new FileResults(file, suites.stream().findFirst(), suites, changes);
+    return new FileResults(file, suites, changes);
+  }
+
+  /** Its own, or else that of its library. */
+  Optional<Suite> suite() {
+    return suites.stream().findFirst();
   }
 
   /** The targets of a line. A decision has those of all its conditions. */

@@ -212,7 +212,10 @@ public final class ProjectDiff {
             .anyMatch(it -> !it.exports(symbol) && it.definitions().containsKey(symbol));
   }
 
-  /** The public functions of the files that only one version has. A failed build lacks no file. */
+  /**
+   * The public functions of the files that only one version has. After a failed build, a file must
+   * be absent to count.
+   */
   private void exported(ProjectVersion own, ProjectVersion other, Consumer<Place> action) {
     boolean guessed =
         Stream.of(own, other).anyMatch(it -> it.project.build().problem().isPresent());
