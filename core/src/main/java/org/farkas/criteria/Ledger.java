@@ -349,6 +349,12 @@ public final class Ledger {
           .forEach(at -> covering.get(targets.get(at)).delete(test));
     }
     traces.forEach(this::credit);
+    // A decision without pairs, such as one in the set-up of an object, needs none of its rows.
+    rows.entrySet()
+        .removeIf(
+            row ->
+                row.getValue().isEmpty()
+                    && pairs.stream().noneMatch(it -> it.decision() == row.getKey().decision()));
     if (Stream.concat(rows.values().stream(), covering.values().stream()).anyMatch(Set::isEmpty)) {
       throw new IllegalArgumentException("the changed tests cover less");
     }

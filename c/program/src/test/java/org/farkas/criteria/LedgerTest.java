@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.farkas.trace.TraceSketch.trace;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -54,6 +55,17 @@ class LedgerTest {
     assertThat(mcdc.verdict(target(mcdc, "c0.false")))
         .isInstanceOfSatisfying(
             Verdict.Covered.class, covered -> assertThat(covered.tests()).containsExactly(3, 7));
+  }
+
+  @Test
+  void aChangedTestMayLoseARowButNoTarget() {
+    Ledger branch = new Ledger(source, new BranchCriterion().targets(source, Set.of("f")));
+    branch.credit(1, trace("b0 c0+ c1- e0- b0 c0- e0-"));
+    branch.creditAgain(Map.of(1, trace("b0 c0- e0-")));
+    assertThat(branch.rows()).hasSize(1);
+    assertThat(ids(branch.coveredBy(1))).containsExactly("d0.false");
+    assertThatThrownBy(() -> branch.creditAgain(Map.of(1, trace("s0=4"))))
+        .hasMessage("the changed tests cover less");
   }
 
   @Test
