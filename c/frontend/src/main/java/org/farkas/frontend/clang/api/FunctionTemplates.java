@@ -23,13 +23,13 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Chooses instances of a function template: those that the project's tests and examples name, and
- * those for numbers and for text. An iterator is a pointer, a point in time gets a duration, and a
- * pack gets one argument.
+ * those for numbers and for text. An iterator is a pointer, a point in time gets a duration, a size
+ * is small, and a pack gets one argument.
  */
 @NullMarked
 record FunctionTemplates(CallReader calls, TemplateProbes probes) {
   private static final int MAX_INSTANCES = 8;
-  private static final Pattern PARAMETER = Pattern.compile("type-parameter-\\d+-(\\d+)");
+  private static final Pattern PARAMETER = Pattern.compile("(?:type|value)-parameter-\\d+-(\\d+)");
   private static final Pattern OUTER_COMMA = Pattern.compile(",(?![^<>]*>)");
   private static final Pattern ITERATOR = Pattern.compile("\\w*It\\d?|\\w*[iI]ter(at\\w*|_?\\w?)");
 
@@ -45,7 +45,7 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
             .map(
                 it ->
                     CppNames.of(it.type()).replaceAll("(?<![\\w:])time_point<", "std::chrono::$0"))
-            .map(it -> it.replaceFirst("\\.\\.\\.$", ""))
+            .map(it -> numbered(it.replaceFirst("\\.\\.\\.$", ""), parameters(template)))
             .toList();
     List<List<String>> used =
         constructs
@@ -68,17 +68,33 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
         .toList();
   }
 
+  private List<AstNode> parameters(CXCursor template) {
+    return new AstNode(calls.unit(), template, null, 0)
+        .children().stream()
+            .filter(
+                it ->
+                    it.kind() == CXCursor_TemplateTypeParameter
+                        || it.kind() == CXCursor_NonTypeTemplateParameter)
+            .toList();
+  }
+
+  /** Clang spells the type parameters by their positions, but the others by their names. */
+  private static String numbered(String type, List<AstNode> parameters) {
+    String result = type;
+    for (int i = 0; i < parameters.size(); i++) {
+      String name = parameters.get(i).spelling();
+      if (parameters.get(i).kind() == CXCursor_NonTypeTemplateParameter && !name.isEmpty()) {
+        result =
+            result.replaceAll(
+                "(?<![\\w:])" + Pattern.quote(name) + "\\b", "value-parameter-0-" + i);
+      }
+    }
+    return result;
+  }
+
   /** Two lists of arguments for the first parameters. The others must have defaults. */
   private List<List<String>> usual(CXCursor template, int count, List<String> types) {
-    List<AstNode> own =
-        new AstNode(calls.unit(), template, null, 0)
-            .children().stream()
-                .filter(
-                    it ->
-                        it.kind() == CXCursor_TemplateTypeParameter
-                            || it.kind() == CXCursor_NonTypeTemplateParameter)
-                .limit(count)
-                .toList();
+    List<AstNode> own = parameters(template).stream().limit(count).toList();
     return IntStream.range(0, 2)
         .mapToObj(
             choice ->
@@ -91,7 +107,8 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
   private static List<String> choices(AstNode parameter, int index, List<String> types) {
     Pattern timePoint = Pattern.compile("time_point<[^<>]*, type-parameter-\\d+-" + index + ">");
     if (parameter.kind() == CXCursor_NonTypeTemplateParameter) {
-      return List.of("0", "1");
+      boolean isSize = types.stream().anyMatch(it -> it.contains("value-parameter-0-" + index));
+      return isSize ? List.of("3", "4") : List.of("0", "1");
     } else if (types.stream().anyMatch(timePoint.asPredicate())) {
       return List.of("std::chrono::seconds", "std::chrono::nanoseconds");
     } else if (ITERATOR.matcher(parameter.spelling()).matches()) {
