@@ -8,9 +8,11 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.library.api.ApiOperation;
@@ -37,6 +39,8 @@ final class EngineInput {
     ITEM,
     UNSET
   }
+
+  private static final Pattern WORD = Pattern.compile("[A-Z]+(?![a-z])|[A-Z]?[a-z]+");
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final LibraryApi api;
@@ -75,7 +79,8 @@ final class EngineInput {
               it.purpose().ordinal(),
               flag(it.isTested() && request.needsTest().test(it.name())),
               flag(it.setsUp()),
-              it.parameters().size());
+              it.parameters().size(),
+              topics(it.name()));
           it.parameters()
               .forEach(
                   each ->
@@ -91,6 +96,16 @@ final class EngineInput {
     input.list(request.samples(), input::text);
     input.seeds(request.seeds());
     return input.out.toByteArray();
+  }
+
+  /** A bit for each word of a function's name but the first, which is mostly a verb. */
+  private static long topics(String function) {
+    return WORD.matcher(function.replaceFirst(".*::", ""))
+        .results()
+        .skip(1)
+        .map(it -> it.group().toLowerCase(Locale.ROOT).replaceFirst("s$", ""))
+        .mapToLong(it -> 1L << Math.floorMod(it.hashCode(), Long.SIZE - 1))
+        .reduce(0, (one, other) -> one | other);
   }
 
   private static int flag(boolean value) {

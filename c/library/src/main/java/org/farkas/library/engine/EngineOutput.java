@@ -36,6 +36,8 @@ final class EngineOutput {
   private static final int FIRST_NUMBER = 128;
   private static final int MAX_ELEMENTS = 4;
   private static final int FIRST_ARGUMENT = 3;
+  private static final List<String> STREAMS =
+      List.of("stdout", "stderr", "std::cout", "std::cerr", "std::clog");
   private static final Pattern RESERVED =
       Pattern.compile(
           "i|errno|bool|char|int|long|short|float|double|void|enum|struct|union|case|default|auto|const|static|register|signed|unsigned|switch|return|break|if|do|for|while|unix|linux|std|class|new|delete|this|template|operator|namespace|public|private|friend|using|try|catch|throw|and|or|not|xor|true|false|export|virtual|explicit|inline|extern|typename|concept|requires|(farkas|expect|fake|stub|test)_.*");
@@ -288,7 +290,7 @@ final class EngineOutput {
           case SAME -> names.getOrDefault((int) value, "");
           case ITEM -> Long.toString(value);
           case CHECKSUM, DEVICE -> "0x%08x".formatted(value);
-          case NULL, NOT_NULL, TEXT, BYTES, CALLS, THROWS ->
+          case NULL, NOT_NULL, TEXT, BYTES, CALLS, THROWS, PRINTS ->
               LibraryTest.contents(new ScenarioValue.Bytes(check.path(7).asText(), 0));
         };
     if (kind(check) == LibraryTest.Kind.THROWS) {
@@ -297,6 +299,11 @@ final class EngineOutput {
       boolean isOwn = !type.startsWith("std::") || !expected.matches("(?s)\\w*|[\\w:]*::.*");
       return new LibraryTest.Expectation(
           check.path(0).asInt(), "", type, kind(check), isOwn ? expected : "", 0);
+    }
+    if (kind(check) == LibraryTest.Kind.PRINTS) {
+      int cutAt = value % 2 == 0 ? 0 : expected.length();
+      return new LibraryTest.Expectation(
+          check.path(0).asInt(), "", STREAMS.get((int) value / 2), kind(check), expected, cutAt);
     }
     return new LibraryTest.Expectation(
         check.path(0).asInt(),

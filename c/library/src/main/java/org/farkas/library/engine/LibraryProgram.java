@@ -61,6 +61,8 @@ public final class LibraryProgram {
               "success.h",
               "examples.h",
               "mutants.h",
+              "effects.h",
+              "printed.h",
               "versions.h")
           .collect(Collectors.toMap(it -> it, it -> Resources.text(LibraryProgram.class, it)));
 

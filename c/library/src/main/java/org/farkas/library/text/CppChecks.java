@@ -65,6 +65,12 @@ final class CppChecks {
               ? macro("EXPECT_STREQ", actual, ValueText.string(value))
               : macro("EXPECT_EQ", text, string(value));
       case CALLS -> macro("EXPECT_EQ", actual, string(value));
+      case PRINTS ->
+          macro(
+              "EXPECT_EQ",
+              "farkas_printed(%s, [&] { %s; })".formatted(check.member(), subject)
+                  + (check.sizeBytes() == 0 ? "" : ".substr(0, %d)".formatted(check.sizeBytes())),
+              string(value));
       case BYTES -> macro("EXPECT_EQ", bytes, string(value));
       case CHECKSUM, DEVICE ->
           macro(

@@ -41,15 +41,17 @@ public record LibraryTest(
     CHECKSUM,
     CALLS,
     DEVICE,
-    THROWS
+    THROWS,
+    PRINTS
   }
 
   /**
    * One check.
    *
    * @param variable empty for the result of the step, and for the surroundings
-   * @param member empty for the whole; of an exception, its class
+   * @param member empty for the whole; of an exception, its class; of printed text, its stream
    * @param value a number, the name of a variable, or data with one byte in each char
+   * @param sizeBytes of data; of printed text, 0 unless the value is only its start
    */
   public record Expectation(
       int step, String variable, String member, Kind kind, String value, int sizeBytes) {}

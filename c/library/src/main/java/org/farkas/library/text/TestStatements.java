@@ -276,7 +276,7 @@ public final class TestStatements {
               "expect_unsigned(farkas_checksum(",
               ", %d), %s);".formatted(check.sizeBytes(), value));
       case DEVICE -> around("expect_unsigned", value);
-      case THROWS -> throw new IllegalArgumentException("C has no exceptions");
+      case THROWS, PRINTS -> throw new IllegalArgumentException("a check of C++: " + check.kind());
     };
   }
 

@@ -101,6 +101,9 @@ public final class TestTitles {
     Predicate<Expectation> returned = it -> it.member().isEmpty() && it.variable().equals(result);
     return Stream.of(
             checks.stream().filter(own).flatMap(it -> error(it).stream()),
+            checks.stream()
+                .filter(own.and(it -> it.kind() == LibraryTest.Kind.PRINTS))
+                .map(it -> "prints " + Wording.text(it.value())),
             checks.stream().filter(own.and(returned)).flatMap(it -> result(it).stream()),
             checks.stream()
                 .filter(own.and(returned.negate()))
@@ -113,7 +116,11 @@ public final class TestTitles {
             checks.stream()
                 .filter(own.negate())
                 .filter(it -> it.member().isEmpty())
-                .flatMap(it -> words(it).map(value -> observed(test, it, value)).stream()))
+                .flatMap(it -> words(it).map(value -> observed(test, it, value)).stream()),
+            checks.stream()
+                .filter(own.negate())
+                .flatMap(
+                    it -> reaction(it).map(("makes " + caller(test, it) + " ")::concat).stream()))
         .flatMap(it -> it)
         .distinct()
         .toList();
@@ -137,6 +144,15 @@ public final class TestTitles {
         : words(check).map("returns "::concat);
   }
 
+  /** What a later call does in place of returning a value. */
+  private static Optional<String> reaction(Expectation check) {
+    return switch (check.kind()) {
+      case THROWS -> Optional.of("throw");
+      case PRINTS -> Optional.of("print " + Wording.text(check.value()));
+      default -> Optional.empty();
+    };
+  }
+
   private static String change(Expectation check) {
     return "sets "
         + (check.member().isEmpty() ? check.variable() : member(check))
@@ -148,11 +164,14 @@ public final class TestTitles {
   }
 
   private static String observed(LibraryTest test, Expectation check, String value) {
-    String observer = test.scenario().operations().get(check.step()).name();
     return "gives %s %s"
-        .formatted(
-            new LibraryInputs(test).withoutOwner(observer).replaceFirst("^(.*_)?get_?(?=.)", ""),
-            value);
+        .formatted(caller(test, check).replaceFirst("^(.*_)?get_?(?=.)", ""), value);
+  }
+
+  /** The function of a check's step. */
+  private static String caller(LibraryTest test, Expectation check) {
+    return new LibraryInputs(test)
+        .withoutOwner(test.scenario().operations().get(check.step()).name());
   }
 
   /** The expected value, if it is short. */
@@ -163,7 +182,7 @@ public final class TestTitles {
       case NULL -> Optional.of(Circumstance.NULL);
       case ITEM -> Optional.of("item " + check.value());
       case TEXT -> Optional.of(Wording.text(check.value()));
-      case NOT_NULL, BYTES, CHECKSUM, CALLS, DEVICE, THROWS -> Optional.empty();
+      case NOT_NULL, BYTES, CHECKSUM, CALLS, DEVICE, THROWS, PRINTS -> Optional.empty();
     };
   }
 }

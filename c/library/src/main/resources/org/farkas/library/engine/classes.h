@@ -8,6 +8,9 @@ extern void *farkas_upcast(int from, int to, void *object);
 extern void farkas_show(int type, const void *object);
 extern byte __start_farkas_named[] __attribute__((weak)), __stop_farkas_named[] __attribute__((weak));
 extern void *__cxa_get_globals(void);
+extern void farkas_reset_streams(void (*print)(int stream, const char *text, size_t size));
+
+enum { SUITE_CHECKS_LEAKS = 0, SUITE_CHECKS_PRINTING = 1 };
 
 #define THUNKS (farkas_mutating ? farkas_mutated_farkas_thunks : farkas_thunks)
 
@@ -54,7 +57,7 @@ static void reset_language(void) {
 }
 #else
 #define THUNKS farkas_thunks
-enum { output = 1 };
+enum { output = 1, SUITE_CHECKS_LEAKS = 1, SUITE_CHECKS_PRINTING = 0 };
 
 static struct {
   void (*destructor)(void *);
@@ -65,6 +68,7 @@ static long farkas_lengths[32];
 
 static void *farkas_upcast(int from, int to, void *object) { return object; }
 static void farkas_show(int type, const void *object) {}
+static void farkas_reset_streams(void *print) {}
 static void reset_language(void) {}
 static int run_threads(void) { return 0; }
 static void step_in_thread(void) {}

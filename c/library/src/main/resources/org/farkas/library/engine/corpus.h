@@ -92,6 +92,7 @@ static void learn_from_success(const struct entry *entry) {
     for (struct object *each = objects; each < objects + object_count; each++) {
       operation->builds |= each->id == step->id && each->state != EMPTY && *each->variable && types[each->type].is_state;
     }
+    if (!effects[i].failed && entry->cost < FAILURE_COST) operation->callers[operation->callers[0] ? below(8) : 0] = entry;
     if (!effects[i].failed && !has_null) operation->successes[operation->successes[0] ? below(8) : 0] = step;
   }
   for (struct object *each = objects; each < objects + object_count; each++) {

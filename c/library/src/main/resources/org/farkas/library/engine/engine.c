@@ -9,6 +9,7 @@
 #include "feedback.h"
 #include "classes.h"
 #include "objects.h"
+#include "printed.h"
 #include "run.h"
 #include "values.h"
 #include "calls.h"
@@ -19,6 +20,7 @@
 #include "tests.h"
 #include "examples.h"
 #include "mutants.h"
+#include "effects.h"
 #include "versions.h"
 
 #include <sys/wait.h>
@@ -26,7 +28,6 @@
 enum { MAX_RESTARTS = 200 };
 
 static ssize_t refuse_input(void *cookie, char *to, size_t size) { fail(UNUSABLE, 0); }
-static ssize_t discard_output(void *cookie, const char *from, size_t size) { return size; }
 
 /* A worker that dies is replaced; the corpus is in shared memory. */
 static int on_all_workers(void (*work)(void)) {
@@ -48,6 +49,7 @@ static void prepare(void) {
   first_steps = calloc(goal_count, 1), needed = calloc(goal_count, sizeof *needed);
   cheapest = share(goal_count * sizeof *cheapest), before_assertions = share(goal_count);
   holders = share(goal_count * BUCKETS * sizeof *holders), refusals = share(goal_count * BUCKETS * sizeof *refusals);
+  redirect_output();
   keep_heap();
   variables[variable_count++] = (struct variable){HEAP, 0, heap_start};
   variables[variable_count++] = (struct variable){(byte *)shadow(HEAP), 0, heap_start / 8, 1};
@@ -60,7 +62,6 @@ static void prepare(void) {
   nearness = calloc(mutant_count, 1), reached_mutants = calloc(mutant_count, sizeof *reached_mutants);
   prepare_items();
   stdin = fopencookie(0, "r", (cookie_io_functions_t){refuse_input});
-  stdout = stderr = fopencookie(0, "w", (cookie_io_functions_t){0, discard_output});
 }
 
 int main(void) {
@@ -82,8 +83,11 @@ int main(void) {
   restarts += on_all_workers(polish);
   polish_end = MAX(searched + polish_millis, now_millis() + polish_millis / 5);
   restarts += on_all_workers(add_examples);
+  polish_end = now_millis() + polish_millis / 2;
+  restarts += on_all_workers(note_needed_calls_of_tests);
+  restarts += on_all_workers(add_effect_tests);
   drop_plain_tests();
-  take_examples();
+  take_new_tests();
   strengthen_start = now_millis();
   if (mutant_count) restarts += on_all_workers(strengthen);
   for (int i = 0; i < slot_count; i++) slots += cheapest[i] != 0;

@@ -71,10 +71,8 @@ static void add_examples(void) {
   for (int next; (next = NEXT(shared->next_example)) < operation_count && getppid() == parent;) {
     struct operation *operation = &operations[next];
     long left = MAX(polish_end - now_millis(), 0) * settings.workers * WORK_PER_MILLI;
-    int releases = 0;
-    for (int k = 0; k < operation->count; k++) releases |= operation->parameters[k].destroys;
-    if (!operation->wanted || operation->purpose != CALL || !operation->admitted || operation->has_example || releases) continue;
-    current = &tests[test_count + next];
+    if (!operation->wanted || operation->purpose != CALL || !operation->admitted || operation->has_example || is_destructor(operation)) continue;
+    current = example_of(next);
     add_example(operation, left / (operation_count - next) * 4);
   }
 }
@@ -82,9 +80,9 @@ static void add_examples(void) {
 /* The tests have been printed. This prints the numbers of those that the suite can do without. */
 static void drop_plain_tests(void) {
   int *users = share(goal_count * sizeof(int)), dropped = 0;
-  for (struct test *each = tests; each < tests + test_count + operation_count; each++) {
-    /* A new first use may do all that an earlier test of its function does. */
-    each->is_plain |= !each->is_example && tests[test_count + each->key_operation].polished;
+  for (struct test *each = tests; each < end_of_tests(); each++) {
+    /* A new test may do all that an earlier test of its function does. */
+    each->is_plain |= (!each->is_example && example_of(each->key_operation)->polished) || effect_test_of(each->key_operation)->polished;
     for (int i = 0; each->polished && each->polished->cost < FAILURE_COST && i < each->polished->goal_count; i++) users[each->polished->goals[i]]++;
   }
   PRINT("{\"dropped\":[");
@@ -106,8 +104,8 @@ static void drop_plain_tests(void) {
 }
 
 /* The new tests follow the others. */
-static void take_examples(void) {
-  for (struct test *each = tests + test_count, *end = each + operation_count; each < end; each++) {
+static void take_new_tests(void) {
+  for (struct test *each = tests + test_count, *end = end_of_tests(); each < end; each++) {
     if (each->polished) tests[test_count++] = *each;
   }
 }

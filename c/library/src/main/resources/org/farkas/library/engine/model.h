@@ -59,12 +59,16 @@ struct step {
 
 struct operation {
   int purpose, wanted, sets_up, count;
+  uint64_t topics; /* a bit for each word of its name but the first */
   unsigned comparisons[2], differences[2]; /* the mismatches that were examined and printed: values, and faults */
   struct parameter parameters[MAX_PARAMETERS + 1];
   int use_count, *uses; /* among the example steps */
   /* Learnt from runs. */
   unsigned builds, hides_effect, shows_effect, has_example, admitted, changes, observations, best_observations;
+  unsigned is_needed, is_drafted; /* whether a test fails without its call; whether a worker looks for one */
+  unsigned sees_changes; /* whether it has shown what another call has done */
   const struct step *successes[8];
+  const struct entry *callers[8];
 };
 
 struct scenario {
@@ -99,7 +103,7 @@ enum { MAX_ENTRIES = 1 << 17, MAX_FAULTS = 64 };
 /* Workers take no locks, because one may die at any time. A lost update costs only a little work. */
 static struct shared {
   long used, runs, failed_runs, work, last_gain, reached, reached_at_gain, leaking, unstable, comparisons, end;
-  int entry_count, next_seed, next_test, next_example, next_challenger, killer_count, output_count, unpolished;
+  int entry_count, next_seed, next_test, next_example, next_noted, next_effect, next_challenger, killer_count, output_count, unpolished;
   struct entry *entries[MAX_ENTRIES];
   const text *outputs[256];
   struct { void *place; int cost; struct entry *entry; } faults[MAX_FAULTS];
@@ -127,6 +131,14 @@ static int is_a(int type, int base) {
     if (types[type].bases[i] == base) return 1;
   }
   return type == base;
+}
+
+static int is_pure(const struct operation *operation) { return operation->changes * 20 <= operation->admitted; }
+
+static int is_destructor(const struct operation *operation) {
+  int destroys = 0;
+  for (int k = 0; k < operation->count; k++) destroys |= operation->parameters[k].destroys;
+  return destroys;
 }
 
 static int injects_failure(const struct step *step) { return operation_of(step)->purpose >= FAIL_ALLOCATION; }
@@ -272,6 +284,7 @@ static void read_input(void) {
   }
   READ_ARRAY(operations, operation_count) {
     read_numbers(&each->purpose, &each->count);
+    each->topics = read_number();
     for (int k = 0; k < each->count; k++) read_parameter(&each->parameters[k]);
     read_parameter(&each->parameters[RESULT]);
   }

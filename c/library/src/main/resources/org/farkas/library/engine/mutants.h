@@ -41,13 +41,11 @@ static int reach_mutants(const struct scenario *scenario, int checked) {
   return shows_expected();
 }
 
-/* A suite without sanitizers may not notice an invalid access. */
 static int kills(const struct scenario *scenario, int number, int checks_leaks) {
   mutants[number].is_running = 1;
   int passes = run_mutant(scenario, number);
   mutants[number].is_running = 0;
-  if (passes) return !shows_expected() || (checks_leaks && leaked_blocks() > 0);
-  return run.fault != OUT_OF_BOUNDS && run.fault != USE_AFTER_FREE && run.fault != BEYOND_ARGUMENT && run.fault != UNDEFINED;
+  return fails_expected(passes, checks_leaks);
 }
 
 static int is_worth_a_try(int number) {
@@ -108,13 +106,10 @@ static void add_killer(struct scenario *scenario) {
   allowed_flaws = run.failures + run.oddities;
   if (!confirm_victims(scenario)) return;
   still_holds = kills_victims, shrink_limit = unshared_work + 12 * WORK_PER_PICK;
-  shrink_steps(scenario);
-  simplify_objects(scenario);
-  for (int at = scenario->count - 1; at >= 0; at--) shrink_arguments(scenario, at);
-  shrink_steps(scenario);
+  shrink_all(scenario);
   if (!ignores_addresses(scenario) || !confirm_victims(scenario) || !is_stable(scenario)) return;
   for (int i = 0; i < victim_count; i++) mutants[victims[i]].is_killed = 1;
-  print_test(scenario, MIN(victim_step, scenario->count - 1), test_count + operation_count + NEXT(shared->killer_count), 0);
+  print_test(scenario, MIN(victim_step, scenario->count - 1), end_of_tests() - tests + NEXT(shared->killer_count), 0);
   struct entry *entry = pack(scenario);
   entry->cost = cost_of(scenario);
   challenge(scenario, entry);

@@ -16,7 +16,7 @@ static struct object {
 static int object_count;
 
 /* As org.farkas.library.text.LibraryTest.Kind. */
-enum check { IS_NUMBER, IS_REAL, IS_NULL, NOT_NULL, IS_SAME, IS_ITEM, IS_TEXT, HAS_BYTES, HAS_CHECKSUM, CALLS, DEVICE, THROWS };
+enum check { IS_NUMBER, IS_REAL, IS_NULL, NOT_NULL, IS_SAME, IS_ITEM, IS_TEXT, HAS_BYTES, HAS_CHECKSUM, CALLS, DEVICE, THROWS, PRINTS };
 enum { MAX_TEXT = 400, MAX_BYTES = 48, FIRST_ELEMENT = 100, MAX_ELEMENTS = 4, FIRST_NUMBER = 128, WHOLE = 255 };
 
 static struct observations {

@@ -244,6 +244,19 @@ static void measure_outputs(const struct step *step, struct object *first) {
   }
 }
 
+/* Whether a result is zero, NULL or empty, or a structure whose public numbers are all zero. */
+static int is_default(const struct parameter *returned, word result) {
+  const struct type *type = &types[returned->type];
+  if (result.number == 0 || farkas_extra.is_empty || (returned->role == REAL && result.real == 0)) return 1;
+  int zeros = 0;
+  for (const struct field *each = type->fields; returned->by_value && each < type->fields + type->field_count; each++) {
+    word value = {0};
+    memcpy(&value, result.pointer + each->offset, MIN(each->size, 8));
+    zeros += each->role == REAL ? value.number << (65 - 8 * MIN(each->size, 8)) == 0 : value.number == 0;
+  }
+  return zeros > 0 && zeros == type->field_count;
+}
+
 static void run_step(struct step *step) {
   struct operation *operation = operation_of(step);
   struct parameter *returned = &operation->parameters[RESULT];
@@ -256,12 +269,15 @@ static void run_step(struct step *step) {
   current_id = step->id, current_operation = step->operation, notes_wanted = operation->wanted;
   make_arguments(step);
   if (returned->by_value && !types[returned->type].is_class) result.pointer = allocate(types[returned->type].size, 64, 1);
+  int prints = observing && only_prints(step);
+  if (prints) forget_printed();
   int same = call(step, &result);
+  if (prints && !farkas_extra.thrown) observe_printed(step);
   int failed = farkas_extra.thrown || (returned->role == NUMBER ? returned->is_signed && result.number < 0 : returned->role == OBJECT && !result.pointer);
   if (layout.descends) run_threads();
   int injected = failing_allocation > allocated && failing_allocation <= allocations;
   effects[run.step] = (struct effect){allocations - allocated, callbacks - farkas_callback_countdown, failed, freed_blocks > freed,
-      learns_purity && state != state_hash(old_blocks), run.work - work, result.number != 0 && same && !farkas_extra.is_empty, result};
+      learns_purity && state != state_hash(old_blocks), run.work - work, same && !is_default(returned, result), result};
   run.failures += failed;
   update_objects(step, result, failed || injected, freed_blocks > freed);
   take_result(step, result, same);

@@ -168,3 +168,10 @@ static void shrink_arguments(struct scenario *scenario, int at) {
   }
   keep_bytes(scenario);
 }
+
+static void shrink_all(struct scenario *scenario) {
+  shrink_steps(scenario);
+  simplify_objects(scenario);
+  for (int at = scenario->count - 1; at >= 0; at--) shrink_arguments(scenario, at);
+  shrink_steps(scenario);
+}

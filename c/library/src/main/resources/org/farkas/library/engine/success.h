@@ -18,8 +18,6 @@ static int goal_of_output(const struct operation *operation, int part) {
   return goal_of_note(index << 8 | part, index);
 }
 
-static int is_pure(const struct operation *operation) { return operation->changes * 20 <= operation->admitted; }
-
 /* Whether it is called for more than its result. */
 static int acts(const struct operation *operation) {
   int fills = 0;
@@ -43,18 +41,35 @@ static int succeeds(const struct scenario *scenario, int at) {
   return run.failures + run.oddities == 0 && step->times == 1 && (effects[at].has_result || !needs_result(operation_of(step)));
 }
 
-/* Whether a check of the last run fails if such a step only returns its result. This makes another run. */
-static int shows_success(const struct scenario *scenario, int at) {
+/* Whether a suite notices how the last run has ended. Without sanitizers, it may not notice an invalid access. */
+static int fails_expected(int passes, int checks_leaks) {
+  if (passes) return !shows_expected() || (SUITE_CHECKS_LEAKS && checks_leaks && leaked_blocks() > 0);
+  return run.fault != OUT_OF_BOUNDS && run.fault != USE_AFTER_FREE && run.fault != BEYOND_ARGUMENT && run.fault != UNDEFINED;
+}
+
+/* Whether a check of the last run fails if a step only returns its result. This makes another run. */
+static int shows_effect(const struct scenario *scenario, int at) {
   static struct scenario same;
-  const struct operation *called = operation_of(&scenario->steps[at]);
-  if (!succeeds(scenario, at)) return 0;
-  if (!acts(called) || called->purpose != CALL || called->parameters[RESULT].by_value) return 1;
   expect_last_run();
   copy(&same, scenario);
   idle_step = at;
   int passes = execute(&same, FIRST) && same.count == scenario->count;
   idle_step = -1;
-  return !passes || !shows_expected() || leaked_blocks() > 0;
+  return fails_expected(passes, 1);
+}
+
+/* Whether a step of the last run succeeds, and its checks show that. This may make another run. */
+static int shows_success(const struct scenario *scenario, int at) {
+  const struct operation *called = operation_of(&scenario->steps[at]);
+  return succeeds(scenario, at) && (!acts(called) || called->purpose != CALL || called->parameters[RESULT].by_value || shows_effect(scenario, at));
+}
+
+/* Whether a check of the last run fails if a step is a plain return: of nothing, zero or its own object. This may make another run. */
+static int needs_call(const struct scenario *scenario, int at) {
+  const struct operation *called = operation_of(&scenario->steps[at]);
+  const struct parameter *returned = &called->parameters[RESULT];
+  if (called->purpose != CALL || (effects[at].has_result && !(returned->is_reference && acts(called)))) return 1;
+  return !returned->by_value && shows_effect(scenario, at);
 }
 
 /* Whether a step of the last run is a getter or constructor without decisions. */

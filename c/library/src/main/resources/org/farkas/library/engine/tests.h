@@ -13,6 +13,11 @@ static struct test {
 static int test_count, allowed_flaws;
 static long polish_end;
 
+/* After the chosen tests, each function has a place for a first use, and one for a test of its effect. */
+static struct test *example_of(int operation) { return &tests[test_count + operation]; }
+static struct test *effect_test_of(int operation) { return &tests[test_count + operation_count + operation]; }
+static struct test *end_of_tests(void) { return effect_test_of(operation_count); }
+
 static int by_cost(const void *one, const void *other) {
   const struct entry *a = ((struct test *)one)->entry, *b = ((struct test *)other)->entry;
   return a->cost != b->cost ? a->cost - b->cost : (a > b) - (a < b);
@@ -49,7 +54,7 @@ static void add_detailed_tests(void) {
 
 static void choose_tests(void) {
   int *users = share(goal_count * sizeof(int)), count = 0;
-  tests = share((goal_count + operation_count) * sizeof *tests);
+  tests = share((goal_count + 2 * operation_count) * sizeof *tests);
   for (int goal = 0; goal < goal_count; goal++) {
     struct entry *entry = cheapest[goal];
     if (!entry || !is_wanted(goal) || entry->spent < 0) continue;
@@ -100,7 +105,7 @@ static int shown_by(const struct scenario *scenario, int at, uint64_t *sum) {
   int score = 0, returns_status = called->parameters[RESULT].domain == CLOSED && called->count > 1;
   *sum = 0;
   for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
-    if (each->step != at || each->kind == DEVICE || (returns_status && each->part == RESULT)) continue;
+    if (each->step != at || each->kind == DEVICE || each->kind == PRINTS || (returns_status && each->part == RESULT)) continue;
     *sum = mix(*sum + 1 + 1000 * each->kind + each->value + hash(each->bytes, MIN(each->size, MAX_TEXT)));
     score += each->size ? 8 + MIN(each->size, 40) : each->kind == NOT_NULL ? 0 : each->kind >= IS_SAME ? 5 : each->value > 0 ? 4 : 0;
   }
@@ -163,7 +168,10 @@ static int rate_observer(const struct scenario *scenario, int key, const struct 
   insert_step(&draft, key, step)->releases = 1;
   if (!execute(&draft, QUICK) || draft.count == key) return score > 1 ? 4 * score : only_result;
   draft.steps[key].releases = 0;
-  return execute(&draft, FIRST) && (shown_by(&draft, key, &before), before != after) ? 4 * score + 8 : MAX(score / 4, lacks_checks || only_result);
+  if (execute(&draft, FIRST) && (shown_by(&draft, key, &before), before != after)) return operation_of(step)->sees_changes = 1, 4 * score + 8;
+  /* A getter that never changes, such as that of a version, says nothing about the call. */
+  if (!operation_of(step)->sees_changes) return lacks_checks || only_result;
+  return score / 4 + (lacks_checks || only_result) * 2;
 }
 
 static int is_subject(const struct object *object) {
@@ -275,6 +283,18 @@ static int ignores_addresses(struct scenario *scenario) {
   return same;
 }
 
+/* Prints the scenario of the last run as the current test. */
+static void keep_test(struct scenario *scenario, int key, int is_example) {
+  note_hidden_effects(scenario);
+  print_test(scenario, key, current - tests, is_example);
+  operation_of(&scenario->steps[key])->has_example |= is_example;
+  struct entry *polished = pack(scenario);
+  polished->cost = cost_of(scenario), polished->goal_count = run.touched_count;
+  polished->goals = memcpy(share(run.touched_count * sizeof(int)), touched, run.touched_count * sizeof(int));
+  current->polished = polished, current->is_plain = is_plain(scenario, key);
+  current->key_operation = scenario->steps[key].operation, current->is_example = is_example;
+}
+
 static void polish_test(long work) {
   static struct scenario scenario, whole;
   unpack(&whole, current->entry);
@@ -287,10 +307,7 @@ static void polish_test(long work) {
   if ((current->purpose_count = count) == 0) return;
   copy(&scenario, &whole);
   still_holds = serves_purpose, allowed_flaws = run.failures + run.oddities, shrink_limit = unshared_work + work / 2;
-  shrink_steps(&scenario);
-  simplify_objects(&scenario);
-  for (int at = scenario.count - 1; at >= 0; at--) shrink_arguments(&scenario, at);
-  shrink_steps(&scenario);
+  shrink_all(&scenario);
   if (!may_shrink() && current->only_shows) return;
   if (!may_shrink()) NEXT(shared->unpolished);
   if (!is_stable(&scenario) && (copy(&scenario, &whole), !is_stable(&scenario))) return;
@@ -313,14 +330,7 @@ static void polish_test(long work) {
   if (!ignores_addresses(&scenario) || !is_stable(&scenario)) return;
   int is_example = shows_success(&scenario, key);
   if ((current->only_shows && !is_example) || !is_stable(&scenario)) return;
-  note_hidden_effects(&scenario);
-  print_test(&scenario, key, current - tests, is_example);
-  operation_of(&scenario.steps[key])->has_example |= is_example;
-  struct entry *polished = pack(&scenario);
-  polished->cost = cost_of(&scenario), polished->goal_count = run.touched_count;
-  polished->goals = memcpy(share(run.touched_count * sizeof(int)), touched, run.touched_count * sizeof(int));
-  current->polished = polished, current->is_plain = is_plain(&scenario, key);
-  current->key_operation = scenario.steps[key].operation, current->is_example = is_example;
+  keep_test(&scenario, key, is_example);
 }
 
 static void replay(void) {

@@ -29,8 +29,13 @@ template <typename T> T &&farkas_valid(T &&value) {
   return static_cast<T &&>(value);
 }
 
-/* The search wants a test in which a returned string or container has contents. */
-template <typename T> auto farkas_note_size(const T &result, int) -> decltype(void(result.empty())) { farkas_extra.is_empty = farkas_valid(result).empty(); }
+/* The search wants a test in which a returned string or container has more than zeros. */
+template <typename T> auto farkas_is_zero(const T &element, int) -> typename std::enable_if<std::is_arithmetic<T>::value, bool>::type { return element == 0; }
+template <typename T> bool farkas_is_zero(const T &, long) { return false; }
+template <typename T> auto farkas_note_size(const T &result, int) -> decltype(void(result.begin()), void(result.empty())) {
+  farkas_extra.is_empty = 1;
+  for (auto each = farkas_valid(result).begin(); farkas_extra.is_empty && each != result.end(); ++each) farkas_extra.is_empty = farkas_is_zero(*each, 0);
+}
 template <typename T> void farkas_note_size(const T &, long) {}
 
 /* It lies on the heap, where a use after the call is a fault. */
@@ -56,5 +61,30 @@ static void farkas_keep(const char *text, unsigned long size) { farkas_keep_text
 template <typename Text> void farkas_keep(const Text &text) { farkas_keep(text.data(), text.size()); }
 static void farkas_keep_message(const std::exception *thrown) { farkas_keep(thrown->what(), __builtin_strlen(thrown->what())); }
 static void farkas_keep_message(const void *) { farkas_keep("", 0); }
+
+/* It hands the text of a standard stream to the search. The numbers are those of printed.h. */
+namespace std { extern ostream cout, cerr, clog; }
+static std::ios_base::Init farkas_standard_streams;
+
+namespace {
+struct farkas_printer : std::streambuf {
+  int stream;
+  void (*print)(int, const char *, unsigned long);
+  std::streamsize xsputn(const char *text, std::streamsize size) override { return print(stream, text, size), size; }
+  int overflow(int character) override {
+    char text = character;
+    return print(stream, &text, 1), 0;
+  }
+} farkas_printers[3];
+}
+
+extern "C" void farkas_reset_streams(void (*print)(int, const char *, unsigned long)) {
+  std::ostream *const streams[] = {&std::cout, &std::cerr, &std::clog};
+  for (int i = 0; i < 3; i++) {
+    farkas_printers[i].stream = 2 + i, farkas_printers[i].print = print;
+    streams[i]->rdbuf(&farkas_printers[i]);
+    streams[i]->flags(std::ios_base::dec | std::ios_base::skipws), streams[i]->precision(6), streams[i]->fill(' ');
+  }
+}
 
 #pragma clang attribute pop
