@@ -170,6 +170,7 @@ public final class Messages {
    * @param probes JaCoCo's probes that were hit
    * @param faults the edges of the operations that raised an exception, caught or not
    * @param present the calls with a result other than null
+   * @param telling the calls with a result other than null, false or zero
    * @param seen strings and numbers that the run compared or returned; as text snapshots, the
    *     regular expressions of the class
    * @param results snapshots of each result right after its call
@@ -186,6 +187,7 @@ public final class Messages {
       BitSet probes,
       BitSet faults,
       BitSet present,
+      BitSet telling,
       List<Comparison> comparisons,
       List<Object> seen,
       List<Snapshot> results,
@@ -207,6 +209,7 @@ public final class Messages {
           detail,
           completed,
           null,
+          new BitSet(),
           new BitSet(),
           new BitSet(),
           new BitSet(),

@@ -23,8 +23,12 @@ import org.jspecify.annotations.Nullable;
 /** One run of a candidate or of a compiled test. */
 @NullMarked
 final class Runner {
+  private static final List<Object> ZEROS =
+      List.of(false, '\0', (byte) 0, (short) 0, 0, 0L, 0f, 0d);
+
   private final Messages.Setup setup;
   private final BitSet present = new BitSet();
+  private final BitSet telling = new BitSet();
   private final Fake.Log fakes = new Fake.Log(Guards::thrown, Guards::endless);
   private final List<Method> resets = new ArrayList<>();
   private final List<String> patterns = new ArrayList<>();
@@ -140,6 +144,9 @@ final class Runner {
     invoker.resetOf(call).ifPresent(resets::add);
     results[index] = invoker.invoke(call, arguments, fakes);
     present.set(index, results[index] != null && !(results[index] instanceof Fake));
+    telling.set(
+        index,
+        ZEROS.stream().noneMatch(zero -> zero.equals(results[index])) && results[index] != null);
     if (results[index] instanceof String text) {
       Distances.saw(text);
     }
@@ -212,6 +219,7 @@ final class Runner {
         probes,
         faults,
         present,
+        telling,
         comparisons,
         seen,
         snapshots,

@@ -103,7 +103,7 @@ public final class GuidedChoices implements Choices {
   }
 
   /** Prefers the constants and types of a method and of those that it calls. */
-  void focus(MethodFacts method, Sequence test) {
+  public void focus(MethodFacts method, Sequence test) {
     focus = focuses.computeIfAbsent(method, this::focusOf);
     literals.focus(focus.constants(), test);
   }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 
 /**
- * Knows what correct code may change at any time: hash codes, times, the JDK's messages, and the
- * last digits of floating results.
+ * Knows what correct code may change at any time: hash codes, times, the places of classes, the
+ * JDK's messages, and the last digits of floating results.
  */
 @NullMarked
 public final class Accidents {
@@ -60,6 +60,10 @@ public final class Accidents {
   private final Catalog catalog;
   private final boolean readsClock;
   private final boolean approximates;
+
+  /** The entries of the class path, which lie elsewhere in another checkout. */
+  private final List<String> places;
+
   private final Map<String, List<String>> textsByClass = new HashMap<>();
 
   public Accidents(Catalog catalog) {
@@ -68,6 +72,10 @@ public final class Accidents {
         catalog.unit().methods().stream()
             .flatMap(each -> each.calls().stream())
             .map(each -> each.owner() + "." + each.name() + each.descriptor())
+            .toList();
+    this.places =
+        catalog.unit().classPath().entries().stream()
+            .map(it -> it.toAbsolutePath().toString())
             .toList();
     this.readsClock = calls.stream().anyMatch(CLOCK.asMatchPredicate());
     this.approximates = calls.stream().anyMatch(APPROXIMATE.asMatchPredicate());
@@ -114,6 +122,7 @@ public final class Accidents {
         .anyMatch(
             text ->
                 FOREIGN_TEXT.matcher(text).find()
+                    || places.stream().anyMatch(text::contains)
                     || (approximates && text.matches("(?s).*\\.\\d{13}.*")));
   }
 

@@ -277,7 +277,9 @@ public final class Observation {
       return Optional.of(value);
     }
     if (value instanceof Expected.Literal) {
-      return Optional.empty();
+      return probe.source == Source.RESULT && probe.depth == 0
+          ? presence(value, type)
+          : Optional.empty();
     }
     return Optional.of(
         value
@@ -321,13 +323,22 @@ public final class Observation {
     return checks;
   }
 
+  /** That a result is not null, if no more can be said of it. */
+  private static Optional<Expected> presence(Expected value, Class<?> type) {
+    return Optional.<Expected>of(new Expected.Present(type.getName()))
+        .filter(it -> !type.isPrimitive() && it.accepts(value));
+  }
+
   /** A check or a weaker one, if it also holds in another run. */
   public Optional<Check> confirmed(Check check, Sequence test, int regular, Messages.Result run) {
     Class<?> type = test.steps().get(check.step()).type().raw();
+    Expected actual = check.actualIn(run, regular);
+    boolean ofLastCall = check.step() == regular - 1 && check.moment() == Check.Moment.RESULT;
     return check
         .expected()
-        .weakenedFor(check.actualIn(run, regular))
+        .weakenedFor(actual)
         .filter(each -> each.equals(check.expected()) || hasSize(type))
+        .or(() -> presence(check.expected(), type).filter(it -> ofLastCall && it.accepts(actual)))
         .map(check::with);
   }
 

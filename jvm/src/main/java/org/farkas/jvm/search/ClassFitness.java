@@ -188,6 +188,11 @@ public final class ClassFitness implements Fitness<Candidate> {
     return all;
   }
 
+  /** The same, without the tests whose calls have often ended the JVM or made it wait. */
+  List<Evaluation<Candidate>> runUnlessWasteful(List<Sequence> tests) {
+    return run(tests.stream().filter(it -> !isWasteful(it)).toList());
+  }
+
   private Evaluation<Candidate> nothing() {
     spend(NANOS_PER_RUN);
     return new Evaluation<>(new Candidate(Sequence.EMPTY, null), new BitSet(), Map.of(), 0);

@@ -24,7 +24,7 @@ import org.farkas.jvm.sequence.Usage;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
-/** Keeps for each method the successful call that does most, with no null argument. */
+/** Keeps for each method the successful call that shows most, with no null argument. */
 @NullMarked
 public final class MainPaths {
   private static final Set<String> OF_OBJECT = Set.of("equals", "hashCode", "toString", "<init>");
@@ -51,7 +51,8 @@ public final class MainPaths {
           called(run),
           run,
           BinaryOperator.maxBy(
-              Comparator.comparingLong(this::fakeCalls)
+              Comparator.comparing(ResultSearch::hasResult)
+                  .thenComparingLong(this::fakeCalls)
                   .thenComparingInt(it -> branches(it).cardinality())
                   .thenComparingLong(this::readProperties)
                   .thenComparingInt(it -> -it.cost())));
@@ -66,6 +67,7 @@ public final class MainPaths {
   public boolean isAlike(Evaluation<Candidate> main, Evaluation<Candidate> other) {
     return succeeds(other)
         && called(other) == called(main)
+        && (ResultSearch.hasResult(other) || !ResultSearch.hasResult(main))
         && branches(other).equals(branches(main))
         && fakeCalls(other) >= fakeCalls(main)
         && readProperties(other) >= readProperties(main);

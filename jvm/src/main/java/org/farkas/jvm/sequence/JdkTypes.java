@@ -57,7 +57,7 @@ public final class JdkTypes {
   /** Members whose results depend on the time, the machine or chance, or that have effects. */
   private static final Pattern AVOIDED =
       Pattern.compile(
-          ".*\\.(now|\\w*[rR]andom\\w*|probablePrime|system\\w*|tick\\w*|\\w+Async|allocateDirect|wait|sleep|timed\\w+|notify\\w*|getClass|hashCode|clone|printStackTrace|parallel\\w*|\\w*Default\\w*)\\(.*"
+          ".*\\.(now|\\w*[rR]andom\\w*|probablePrime|system\\w*|tick\\w*|\\w+Async|allocateDirect|null(OutputStream|Writer)|wait|sleep|timed\\w+|notify\\w*|getClass|hashCode|clone|printStackTrace|parallel\\w*|\\w*Default\\w*)\\(.*"
               + "|java\\.util\\.(Date|Random|SplittableRandom)\\.<init>\\(\\).*|java\\.util\\.Calendar\\.getInstance.*"
               + "|java\\.util\\.GregorianCalendar\\.<init>\\([^I].*|java\\.io\\.File\\.(?!<init>\\(Ljava/lang/String;\\)).*"
               + "|java\\.util\\.logging\\.Logger\\.(?!getGlobal).*|java\\.util\\.Optional\\.ofNullable.*"

@@ -31,7 +31,9 @@ import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
 import org.farkas.jvm.search.ClassSearch;
 import org.farkas.jvm.search.Goals;
+import org.farkas.jvm.search.ResultSearch;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.trial.JunitTrial;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.jvm.trial.UnshownFaults;
@@ -75,7 +77,9 @@ public final class SuiteBuilder {
     return this;
   }
 
-  /** Lets it add {@link PropertyChecks}. Their failure is only a warning. */
+  /**
+   * Lets it add {@link PropertyChecks} and {@link ResultTests}. Their failure is only a warning.
+   */
   public SuiteBuilder checkingProperties(Progress progress) {
     examples = Optional.of(progress);
     return this;
@@ -157,15 +161,19 @@ public final class SuiteBuilder {
       List<TestCase> repeatable = stable.apply(chosen);
       List<TestCase> telling = TellingTests.of(catalog, goals, repeatable, accessorTests);
       PropertyChecks properties = new PropertyChecks(search, tools.strings());
+      List<Sequence> found = archive.values().stream().map(each -> each.test().sequence()).toList();
+      Function<Candidate, TestCase> asserted =
+          run -> oracle.assertions(TestCase.of(run, false), jvm, true);
       List<TestCase> ofConstructors =
-          ofProperties(
-                  () ->
-                      properties.ofConstructors(
-                          telling,
-                          archive.values().stream().map(each -> each.test().sequence()).toList(),
-                          run -> oracle.assertions(TestCase.of(run, false), jvm, true)))
+          ofProperties(() -> properties.ofConstructors(telling, found, asserted)).orElse(List.of());
+      List<TestCase> first =
+          Stream.concat(stable.apply(ofConstructors).stream(), telling.stream()).toList();
+      ResultTests results =
+          new ResultTests(new ResultSearch(search, found), tools, asserted, budget);
+      List<TestCase> ofResults =
+          ofProperties(() -> results.missingIn(properties.completed(first, it -> it)))
               .orElse(List.of());
-      plain = Stream.concat(stable.apply(ofConstructors).stream(), telling.stream()).toList();
+      plain = Stream.concat(first.stream(), stable.apply(ofResults).stream()).toList();
       trivial = plain.isEmpty() && !repeatable.isEmpty() && goals.targets().isEmpty();
       List<TestCase> strong =
           strengthening
