@@ -101,7 +101,7 @@ final class JavaSuites {
   }
 
   /** PIT's mutants of the sampled files that their own suites kill. */
-  static Share killed(
+  static MutantSample.Kills killed(
       JavaSources sources, List<String> roots, JavaTools tools, Path out, Path scratch)
       throws IOException {
     Map<String, ClassFiles> compiled = sources.project().compiledSources(roots);
@@ -111,7 +111,7 @@ final class JavaSuites {
     }
     JavaFileCheck check =
         new JavaFileCheck(tools, sources.project().testClassPath(), out, BUILD_JAVA);
-    Share killed = Share.NONE;
+    MutantSample.Kills killed = MutantSample.Kills.NONE;
     for (String file : MutantSample.files(branches)) {
       Score score =
           check.score(
@@ -120,7 +120,7 @@ final class JavaSuites {
               Files.createTempDirectory(scratch, "mutants"),
               Instant.now().plus(STEP_LIMIT));
       score.remarks().forEach(System.err::println);
-      killed = killed.plus(score.mutants());
+      killed = killed.plus(new MutantSample.Kills(score.mutants(), score.coveredMutants()));
     }
     return killed;
   }

@@ -1,5 +1,6 @@
 package field.whole;
 
+import field.Share;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,15 @@ final class MutantSample {
   private static final int FILES = 3;
 
   private MutantSample() {}
+
+  /** The killed mutants: of all, and of those in code that a suite executes. */
+  record Kills(Share ofAll, Share ofCovered) {
+    static final Kills NONE = new Kills(Share.NONE, Share.NONE);
+
+    Kills plus(Kills other) {
+      return new Kills(ofAll.plus(other.ofAll), ofCovered.plus(other.ofCovered));
+    }
+  }
 
   /** A file's chance grows with its number of branches. */
   static List<String> files(SortedMap<String, Long> branches) {

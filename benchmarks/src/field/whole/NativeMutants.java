@@ -11,8 +11,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -25,6 +27,7 @@ final class NativeMutants {
   private final MeasuredFile cloned;
   private final MutantSchema schema;
   private final List<Mutant> alive;
+  private final Set<Mutant> covered = new HashSet<>();
 
   private NativeMutants(MeasuredFile file, CompileEntry entry, Path inClone, Path scratch)
       throws IOException {
@@ -67,6 +70,7 @@ final class NativeMutants {
   void test(Suite suite, LlvmCoverage coverage) throws IOException {
     MeasuredFile run = cloned.with(coverage);
     List<Mutant> reached = alive.stream().filter(it -> run.isExecuted(it.start())).toList();
+    covered.addAll(reached);
     if (reached.isEmpty()) {
       return;
     }
@@ -79,7 +83,7 @@ final class NativeMutants {
     alive.addAll(Suite.survivors(program.get(), schema, reached));
   }
 
-  Share killed() {
+  MutantSample.Kills killed() {
     alive.forEach(
         it ->
             System.err.printf(
@@ -88,6 +92,8 @@ final class NativeMutants {
                 cloned.source().line(it.start()),
                 cloned.source().text().substring(it.start(), it.end()),
                 it.replacement().strip()));
-    return new Share(schema.mutants().size() - alive.size(), schema.mutants().size());
+    int killed = schema.mutants().size() - alive.size();
+    return new MutantSample.Kills(
+        new Share(killed, schema.mutants().size()), new Share(killed, covered.size()));
   }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param seconds the wall time of Farkas
  * @param tests the columns of {@link TestCounts}
  * @param mutants the killed ones of a {@link MutantSample}
+ * @param coveredMutants the same, of those in code that a suite executes
  * @param plainReturns of a sample of public functions, those whose plain return fails a suite
  */
 @NullMarked
@@ -29,19 +30,40 @@ record WholeResult(
     @Nullable RunAccount account,
     @Nullable Map<String, Long> tests,
     @Nullable Share mutants,
+    @Nullable Share coveredMutants,
     @Nullable Share plainReturns) {
 
   String exitCode() {
     return status == Command.TIMED_OUT ? "cut" : Integer.toString(status);
   }
 
-  WholeResult withMutants(Share killed) {
+  WholeResult withMutants(MutantSample.Kills kills) {
     return new WholeResult(
-        commit, sources, status, seconds, coverage, java, account, tests, killed, plainReturns);
+        commit,
+        sources,
+        status,
+        seconds,
+        coverage,
+        java,
+        account,
+        tests,
+        kills.ofAll(),
+        kills.ofCovered(),
+        plainReturns);
   }
 
   WholeResult withPlainReturns(Share caught) {
     return new WholeResult(
-        commit, sources, status, seconds, coverage, java, account, tests, mutants, caught);
+        commit,
+        sources,
+        status,
+        seconds,
+        coverage,
+        java,
+        account,
+        tests,
+        mutants,
+        coveredMutants,
+        caught);
   }
 }

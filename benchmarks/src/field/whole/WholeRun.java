@@ -68,6 +68,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
             RunAccount.of(clone.resolve("farkas-out"), run, costs, coverage.remarks()),
             TestCounts.of(clone, costs),
             null,
+            null,
             null));
   }
 
@@ -91,7 +92,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
     Path folder = store.folder().resolve(base.repository());
     Path clone = folder.resolve(project.getFileName());
     Path out = clone.resolve("farkas-out");
-    Share killed =
+    MutantSample.Kills killed =
         switch (MainSources.of(base, project)) {
           case JavaSources each ->
               JavaSuites.killed(each, base.sources(), JavaTools.fetch(checkout), out, folder);
@@ -106,7 +107,9 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
                     ofFile.test(suite, coverage);
                   }
                 });
-            yield mutants.stream().map(NativeMutants::killed).reduce(Share.NONE, Share::plus);
+            yield mutants.stream()
+                .map(NativeMutants::killed)
+                .reduce(MutantSample.Kills.NONE, MutantSample.Kills::plus);
           }
         };
     store.write(base, store.read(base).orElseThrow().withMutants(killed));

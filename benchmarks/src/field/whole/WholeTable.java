@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Prints stored runs as Markdown, with one table for each language and set. */
 @NullMarked
@@ -95,20 +96,12 @@ record WholeTable(RunStore store, PrintStream out) {
                             "* %s: %.1f %% by library suites alone",
                             base.repository(),
                             100 * it.ratio())));
-        result
-            .map(WholeResult::mutants)
-            .ifPresent(
-                it ->
-                    notes.add(
-                        "* %s: %d of %d mutants killed"
-                            .formatted(base.repository(), it.part(), it.whole())));
-        result
-            .map(WholeResult::plainReturns)
-            .ifPresent(
-                it ->
-                    notes.add(
-                        "* %s: %d of %d plain returns caught"
-                            .formatted(base.repository(), it.part(), it.whole())));
+        Stream.of(
+                note(base, result.get().mutants(), "mutants killed"),
+                note(base, result.get().coveredMutants(), "mutants in covered code killed"),
+                note(base, result.get().plainReturns(), "plain returns caught"))
+            .flatMap(Optional::stream)
+            .forEach(notes::add);
         result.get().coverage().remarks().stream()
             .map(each -> "* " + base.repository() + ": " + each)
             .forEach(notes::add);
@@ -164,5 +157,10 @@ record WholeTable(RunStore store, PrintStream out) {
     return runs.entrySet().stream()
         .map(each -> each.getKey() + " (" + each.getValue() + " of " + results.size() + ")")
         .collect(joining(", "));
+  }
+
+  private static Optional<String> note(CodeBase base, @Nullable Share share, String what) {
+    return Optional.ofNullable(share)
+        .map(it -> "* %s: %d of %d %s".formatted(base.repository(), it.part(), it.whole(), what));
   }
 }
