@@ -140,9 +140,10 @@ static void make_arguments(struct step *step) {
   }
 }
 
+/* Each step has its own paint, or what two calls leave uninitialised would always compare as equal. */
 static __attribute__((noinline)) void paint_stack(void) {
   byte area[24 << 10];
-  memset(area, layout.paint, sizeof area);
+  memset(area, layout.paint ? layout.paint + (layout.descends ? -run.step : run.step) : 0, sizeof area);
   __asm__ volatile("" : : "r"(area) : "memory");
 }
 
