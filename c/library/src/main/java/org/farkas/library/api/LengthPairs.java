@@ -30,7 +30,7 @@ final class LengthPairs {
           && all.get(i - 1).mayBeNull()
           && each.type() == all.get(i - 1).type()
           && each.isConstant() == all.get(i - 1).isConstant()
-          && END.matcher(each.name()).matches()) {
+          && isEndOf(all.get(i - 1).name(), each.name())) {
         all.set(i, each.pairedWith(i - 1, Role.END));
         all.set(i - 1, all.get(i - 1).pairedWith(i, Role.DATA));
       }
@@ -59,6 +59,12 @@ final class LengthPairs {
                   && !all.get(buffer).name().matches("(?i).*(name|path).*"));
     }
     return all;
+  }
+
+  private static boolean isEndOf(String start, String end) {
+    return END.matcher(end).matches()
+        || (start.matches("(begin|start).+")
+            && end.equals(start.replaceFirst("begin|start", "end")));
   }
 
   private static boolean isUnpairedData(ApiParameter parameter) {
