@@ -66,7 +66,7 @@ record FakeText(FakeFunction fake, LibraryApi api, boolean forSearch) {
               "return %s %% %d;"
                   .formatted(items.getFirst(), fake.answer() == FakeFunction.Answer.ONE ? 2 : 7));
       case COPY -> List.of("return (void *)%s;".formatted(untyped.getFirst()));
-      case DEVICE -> answering(transfer());
+      case DEVICE -> answering(transfer(), afterFailedTransfer());
       case READ -> answering(reading());
       case RECORD ->
           Stream.concat(
@@ -119,9 +119,20 @@ record FakeText(FakeFunction fake, LibraryApi api, boolean forSearch) {
         "farkas_device_at(%s, %s, %s)"
             .formatted(
                 address.size() > 1 ? name(address.getFirst()) : "0", name(address.getLast()), size);
-    boolean writes =
-        fake.pointer(fake.buffer()).pointeeConst() || fake.label().matches("(?i).*(write|prog).*");
-    return "memcpy(%s, %s, %s);".formatted(writes ? memory : data, writes ? data : memory, size);
+    return "memcpy(%s, %s, %s);"
+        .formatted(writesDevice() ? memory : data, writesDevice() ? data : memory, size);
+  }
+
+  private boolean writesDevice() {
+    return fake.pointer(fake.buffer()).pointeeConst()
+        || fake.label().matches("(?i).*(write|prog).*");
+  }
+
+  /** A caller that misses the failure of a read would otherwise use what lies on its stack. */
+  private List<String> afterFailedTransfer() {
+    return writesDevice()
+        ? List.of()
+        : List.of("    memset(%s, 0, %s);".formatted(name(fake.buffer()), name(fake.buffer() + 1)));
   }
 
   private String reading() {
@@ -136,14 +147,16 @@ record FakeText(FakeFunction fake, LibraryApi api, boolean forSearch) {
   }
 
   private List<String> answering(String effect) {
+    return answering(effect, List.of());
+  }
+
+  private List<String> answering(String effect, List<String> onFailure) {
     CType result = fake.type().result();
     List<String> lines = new ArrayList<>();
     if (result.isNumber()) {
-      lines.addAll(
-          List.of(
-              "if (farkas_callback_countdown-- == 1) {",
-              "    return farkas_callback_result;",
-              "}"));
+      lines.add("if (farkas_callback_countdown-- == 1) {");
+      lines.addAll(onFailure);
+      lines.addAll(List.of("    return farkas_callback_result;", "}"));
     }
     if (!effect.isEmpty()) {
       lines.add(effect);
