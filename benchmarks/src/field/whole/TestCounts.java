@@ -62,7 +62,7 @@ final class TestCounts {
               backtick differs most least assign divide add subtract increment decrement insert
               extract index call operator bytes pointer point times does throw value element entry
               zero keeps updates stores creates instance default itself agrees contents callback
-              makes
+              then
               """)
           .collect(Collectors.toSet());
 

@@ -120,7 +120,7 @@ public final class TestTitles {
             checks.stream()
                 .filter(own.negate())
                 .flatMap(
-                    it -> reaction(it).map(("makes " + caller(test, it) + " ")::concat).stream()))
+                    it -> reaction(it).map(("then " + caller(test, it) + " ")::concat).stream()))
         .flatMap(it -> it)
         .distinct()
         .toList();
@@ -147,8 +147,8 @@ public final class TestTitles {
   /** What a later call does in place of returning a value. */
   private static Optional<String> reaction(Expectation check) {
     return switch (check.kind()) {
-      case THROWS -> Optional.of("throw");
-      case PRINTS -> Optional.of("print " + Wording.text(check.value()));
+      case THROWS -> Optional.of("throws");
+      case PRINTS -> Optional.of("prints " + Wording.text(check.value()));
       default -> Optional.empty();
     };
   }

@@ -53,10 +53,7 @@ static void compare_versions(const struct scenario *given) {
     int is_wanted = called->differences[wants_fault] < DIFFERENCES_PER_CALL && one_in(1 + *tries * *tries / 4);
     if (is_wanted && (++*tries, add_releases(&scenario)) && differs_for_certain(&scenario)) {
       still_holds = differs_for_certain, shrink_limit = unshared_work + 40 * WORK_PER_PICK;
-      shrink_steps(&scenario);
-      simplify_objects(&scenario);
-      for (int at = scenario.count - 1; at >= 0; at--) shrink_arguments(&scenario, at);
-      shrink_steps(&scenario);
+      shrink_all(&scenario);
       if (differs_for_certain(&scenario) && is_stable(&scenario)) {
         print_test(&scenario, differing_step, NEXT(shared->next_test), 0);
         called->differences[wants_fault]++;
