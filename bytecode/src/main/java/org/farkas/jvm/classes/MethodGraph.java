@@ -96,13 +96,24 @@ public final class MethodGraph {
 
   /**
    * The methods that may have changed even if private members keep their names, and small private
-   * methods are a part of their callers.
+   * methods are a part of their callers. Those that use reflection count too, unless the only
+   * change is new private methods, which no old code asks for by name.
    */
   public Set<String> affectedBeyondPrivateCode(MethodGraph old) {
     PrivateNames names = new PrivateNames(old.classes, classes);
     MethodGraph was = new MethodGraph(old.entries, PrivateCalls::inlined);
     MethodGraph now = new MethodGraph(entries, it -> PrivateCalls.inlined(names.restored(it)));
-    return now.reaching(now.editedSince(was), was);
+    Set<String> edited = now.editedSince(was);
+    Set<String> affected = new HashSet<>(now.reaching(edited, was));
+    if (names.renamesAny() || !edited.stream().allMatch(it -> isAddedPrivately(it, old))) {
+      affected.addAll(uncertain(reaching(editedSince(old), old), old, _ -> false));
+    }
+    return affected;
+  }
+
+  private boolean isAddedPrivately(String key, MethodGraph old) {
+    Method method = methods.get(key);
+    return method != null && !old.methods.containsKey(key) && PrivateNames.isHidden(method.node());
   }
 
   private MethodGraph(Map<Path, ClassPath> entries, UnaryOperator<ClassNode> normalised) {

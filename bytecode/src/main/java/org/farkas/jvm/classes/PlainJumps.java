@@ -31,6 +31,11 @@ record PlainJumps(MethodNode method) {
     return node.getOpcode() >= Opcodes.IRETURN && node.getOpcode() <= Opcodes.RETURN;
   }
 
+  /** Opposite conditions are neighbours, and those before ifnull start at an odd opcode. */
+  static int opposite(int opcode) {
+    return opcode >= Opcodes.IFNULL ? opcode ^ 1 : ((opcode + 1) ^ 1) - 1;
+  }
+
   void simplify() {
     for (AbstractInsnNode each : method.instructions.toArray()) {
       if (each instanceof FrameNode || each instanceof LineNumberNode) {
@@ -77,7 +82,7 @@ record PlainJumps(MethodNode method) {
   }
 
   /** The first instruction from a node on; the last label if there is none. */
-  private static AbstractInsnNode real(AbstractInsnNode node) {
+  static AbstractInsnNode real(AbstractInsnNode node) {
     AbstractInsnNode found = node;
     while (found instanceof LabelNode && found.getNext() != null) {
       found = found.getNext();
@@ -127,9 +132,7 @@ record PlainJumps(MethodNode method) {
         && skipped.getOpcode() == Opcodes.GOTO
         && skipped.getNext() != null
         && target.equals(real(skipped.getNext()))) {
-      // Opposite conditions are neighbours, and those before ifnull start at an odd opcode.
-      int opcode = jump.getOpcode();
-      jump.setOpcode(opcode >= Opcodes.IFNULL ? opcode ^ 1 : ((opcode + 1) ^ 1) - 1);
+      jump.setOpcode(opposite(jump.getOpcode()));
       jump.label = skipped.label;
       method.instructions.remove(skipped);
     } else {

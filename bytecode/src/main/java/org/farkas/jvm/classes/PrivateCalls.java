@@ -55,7 +55,7 @@ final class PrivateCalls {
   static ClassNode inlined(ClassNode original) {
     Map<String, MethodNode> callees = new HashMap<>();
     original.methods.stream()
-        .filter(PrivateCalls::isSmall)
+        .filter(it -> isSmall(it, original.name))
         .forEach(it -> callees.put(it.name + it.desc, it));
     ClassNode type = new ClassNode();
     original.accept(type);
@@ -66,11 +66,12 @@ final class PrivateCalls {
         inlined++;
       }
       new PlainJumps(each).simplify();
+      BlockOrder.normalise(each);
     }
     return type;
   }
 
-  private static boolean isSmall(MethodNode method) {
+  private static boolean isSmall(MethodNode method, String owner) {
     int kind = Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNCHRONIZED | Opcodes.ACC_NATIVE;
     return (method.access & kind) == Opcodes.ACC_PRIVATE
         && !method.name.startsWith("<")
@@ -81,6 +82,7 @@ final class PrivateCalls {
             .noneMatch(
                 it ->
                     it instanceof MethodInsnNode call
+                        && call.owner.equals(owner)
                         && call.name.equals(method.name)
                         && call.desc.equals(method.desc));
   }

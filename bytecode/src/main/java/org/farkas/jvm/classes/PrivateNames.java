@@ -16,6 +16,7 @@ import org.objectweb.asm.commons.SimpleRemapper;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Gives renamed private members their old names. Any one-to-one pairing is sound, because the code
@@ -85,7 +86,6 @@ final class PrivateNames {
   }
 
   private static Stream<Member> members(ClassNode type) {
-    int kind = Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC | Opcodes.ACC_NATIVE;
     return Stream.concat(
         type.fields.stream()
             .map(
@@ -95,15 +95,19 @@ final class PrivateNames {
                         it.desc,
                         it.access,
                         ClassDeclarations.isHidden(it) && type.recordComponents == null)),
-        type.methods.stream()
-            .map(
-                it ->
-                    new Member(
-                        it.name,
-                        it.desc,
-                        it.access,
-                        (it.access & kind) == Opcodes.ACC_PRIVATE
-                            && ClassDeclarations.annotations(it.visibleAnnotations).isEmpty())));
+        type.methods.stream().map(it -> new Member(it.name, it.desc, it.access, isHidden(it))));
+  }
+
+  /** Whether only the code of its class is meant to call it. */
+  static boolean isHidden(MethodNode method) {
+    int kind = Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC | Opcodes.ACC_NATIVE;
+    return (method.access & kind) == Opcodes.ACC_PRIVATE
+        && ClassDeclarations.annotations(method.visibleAnnotations).isEmpty()
+        && !HOOK.matcher(method.name).matches();
+  }
+
+  boolean renamesAny() {
+    return !oldNames.isEmpty();
   }
 
   /** A copy of a class of the new version. */

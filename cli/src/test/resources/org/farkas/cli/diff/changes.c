@@ -32,6 +32,10 @@ static int same_helper(int a«¦, int b») { return a ^ «5¦b»; }
 int same_caller(int a) { return same_helper(a«¦, 5»); }
 static int same_hidden(int a) { return «a < 0 ? 0 : a¦a»; }
 int same_guard(int a) { return a > 0 ? same_hidden(a) : 1; }
+static int «less¦by_value»(const void *a, const void *b) { return *(const int *)a - *(const int *)b; }
+void same_renamed_callback(int *v) { qsort(v, 2, sizeof *v, «less¦by_value»); }
+struct stack { int *items, size; };
+void same_push(struct stack *s, int a) { s->items[s->size++] = «a | 0¦a»; }
 «¦
 »int unchanged_assertion(int a) { assert(a); return a; }
 
@@ -72,6 +76,10 @@ void unproved_overlap(char *p, char *q) { «memmove¦memcpy»(p, q, 8); }
 void unproved_assembly(void) { __asm__ volatile(«"nop"¦"pause"»); }
 int unproved_atomic(int *p) { return __atomic_load_n(p, «__ATOMIC_SEQ_CST¦__ATOMIC_RELAXED»); }
 unsigned unproved_very_late(unsigned n) { unsigned s = 0; for (unsigned i = 0; i < n; i++) s += «1¦i != 3000000000u»; return s; }
+static int «up¦down»(const void *a, const void *b) { return *(const int *)«a¦b» - *(const int *)«b¦a»; }
+void unproved_renamed_callback(int *v) { qsort(v, 2, sizeof *v, «up¦down»); }
+static int «twice¦doubled»(int a) { return result_macro(a); }
+int result_renamed_caller(int a) { return «twice¦doubled»(a); }
 static int result_order(const void *a, const void *b) { return «1¦-1»; }
 void unproved_callback(int *v) { qsort(v, 2, sizeof *v, result_order); }
 «int removed_function(void) { return 1; }¦int added_function(void) { return 1; }»

@@ -8,6 +8,7 @@ public:
   void memory_fill(unsigned char amount) { level_ = amount «>¦>=» size_ ? 0 : amount; }
   int level() const { return level_; }
   bool same_full() const { return «level_ >= size_¦!(level_ < size_)»; }
+  int same_size() «¦const »{ return size_; }
   «int removed_size() const { return size_; }¦»
 
 private:

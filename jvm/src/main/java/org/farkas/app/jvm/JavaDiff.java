@@ -64,7 +64,7 @@ public final class JavaDiff {
     Set<String> beyond = affected.isEmpty() ? affected : now.affectedBeyondPrivateCode(was);
     affected.stream()
         .filter(it -> was.methods.containsKey(it) && now.methods.containsKey(it))
-        .filter(it -> !beyond.contains(it) && !uncertain.contains(it))
+        .filter(it -> !beyond.contains(it))
         .forEach(refactored::add);
     edited.removeAll(refactored);
     affected.removeAll(refactored);
@@ -140,7 +140,8 @@ public final class JavaDiff {
                                 Map.of()));
                       }
                     } else if (method.node().instructions.size() > 0
-                        && (affected.contains(key) || (retyped && uncertain.contains(key)))) {
+                        && (affected.contains(key)
+                            || (retyped && uncertain.contains(key) && !refactored.contains(key)))) {
                       chosen.put(key, place);
                     } else if (retyped) {
                       job.add(

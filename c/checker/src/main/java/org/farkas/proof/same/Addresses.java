@@ -75,7 +75,7 @@ final class Addresses {
     boolean changed =
         parts.stream().anyMatch(run.task.affected()::contains)
             || (definition == null && run.version.module().defines(name));
-    return (definition != null && unnamed ? definition.hash() : name)
+    return (definition != null && unnamed ? definition.hash() : run.task.sharedName(name))
         + (changed && run.old ? " before" : "");
   }
 

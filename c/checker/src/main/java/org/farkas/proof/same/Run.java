@@ -33,9 +33,15 @@ final class Run {
       Method method,
       Set<String> affected,
       ChangedVariables variables,
+      RenamedFunctions functions,
       boolean movesLocals,
       Effects effects,
-      BooleanSupplier late) {}
+      BooleanSupplier late) {
+    /** The same in both versions for a renamed function that behaves alike. */
+    String sharedName(String name) {
+      return affected.contains(name) ? name : functions.names(name).getFirst();
+    }
+  }
 
   /**
    * Any one iteration of a loop. The maps have the registers and cells at its header.

@@ -61,6 +61,7 @@ public final class SameCheck {
   private final Version after;
   private final ChangedSymbols changes;
   private final ChangedVariables variables;
+  private final RenamedFunctions functions;
   private final Effects effects;
   private final Supplier<TextSolver> solver;
   private final Set<String> same = ConcurrentHashMap.newKeySet();
@@ -71,17 +72,23 @@ public final class SameCheck {
     this.solver = solver;
     this.changes = new ChangedSymbols(before.definitions(), after.definitions());
     this.variables = new ChangedVariables(before, after, changes);
+    this.functions = new RenamedFunctions(before, after);
     this.effects = new Effects(before, after);
   }
 
   /** Lets later claims depend on one that {@link #check} has confirmed. */
   public void accept(Claim confirmed) {
-    same.add(confirmed.symbol());
+    same.addAll(functions.names(confirmed.symbol()));
   }
 
   /** The symbols that reach a change, other than through a confirmed function. */
   public Set<String> affected() {
-    return changes.affected(same);
+    Set<String> unchanged = new HashSet<>(same);
+    Set<String> affected = changes.affected(unchanged);
+    while (unchanged.addAll(functions.unchanged(affected))) {
+      affected = changes.affected(unchanged);
+    }
+    return affected;
   }
 
   public Result check(Claim claim, long millis) {
@@ -130,8 +137,8 @@ public final class SameCheck {
 
   private Result prove(Claim claim, Version old, Version changed, long millis) {
     String name = claim.symbol();
-    Function one = old.module().functions().get(name);
-    Function other = changed.module().functions().get(name);
+    Function one = old.module().functions().get(functions.in(old, name));
+    Function other = changed.module().functions().get(functions.in(changed, name));
     Set<String> affected = affected();
     Symbols symbols = new Symbols(old.module().pointerBytes());
     Questions questions = new Questions(symbols, solver.get(), millis);
@@ -159,6 +166,7 @@ public final class SameCheck {
                 claim.method(),
                 affected,
                 variables,
+                functions,
                 movesLocals,
                 effects,
                 questions::isLate);

@@ -44,7 +44,7 @@ record UnfollowedCalls(Run run, Steps steps) {
     if (name.isEmpty()) {
       arguments.add(steps.number(state, call.callee()));
     }
-    String typed = typed(name, call);
+    String typed = typed(run.task.sharedName(name), call);
     Effects.Effect effect = run.task.effects().of(name);
     if (effect.kind() == Effects.Kind.ACTS) {
       return run.word(steps.event(state, typed, arguments, width));

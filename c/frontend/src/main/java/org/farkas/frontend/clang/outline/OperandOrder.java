@@ -9,11 +9,13 @@ import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CompoundAssignOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_GCCAsmStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_InitListExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
@@ -34,6 +36,7 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorag
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorUSR;
 import static org.bytedeco.llvm.global.clang.clang_hashCursor;
@@ -158,6 +161,14 @@ final class OperandOrder {
         : Access.WRITES;
   }
 
+  private static boolean isPlainMember(AstNode node) {
+    return node.kind() == CXCursor_MemberRefExpr
+        && clang_getCursorSemanticParent(node.referenced()).kind() == CXCursor_StructDecl
+        && clang_isVolatileQualifiedType(node.canonicalType()) == 0
+        && node.referenced().kind() == CXCursor_FieldDecl
+        && clang_getCursorType(node.referenced()).kind() != CXType_LValueReference;
+  }
+
   private static Access max(Access one, Access other) {
     return one.compareTo(other) > 0 ? one : other;
   }
@@ -211,8 +222,33 @@ final class OperandOrder {
                           : value(it))
               .filter(it -> it != Access.NONE)
               .toList();
-      conflict |= parts.size() > 1 && parts.contains(Access.WRITES) && isUnordered(node);
+      conflict |=
+          parts.size() > 1
+              && parts.contains(Access.WRITES)
+              && isUnordered(node)
+              && !usesSeparateMembers(node);
       return parts.stream().reduce(Access.NONE, OperandOrder::max);
+    }
+
+    /** As in {@code b->data[b->size++]}: different members of one structure cannot overlap. */
+    private boolean usesSeparateMembers(AstNode node) {
+      List<AstNode> inner = node.children().stream().flatMap(Syntax::descendants).toList();
+      List<AstNode> accessed = inner.stream().filter(this::isMemory).toList();
+      return inner.stream()
+              .noneMatch(
+                  it ->
+                      List.of(CXCursor_CallExpr, CXCursor_GCCAsmStmt, CXCursor_CXXThrowExpr)
+                          .contains(it.kind()))
+          && accessed.stream().allMatch(OperandOrder::isPlainMember)
+          && accessed.stream().map(AstNode::spelling).distinct().count() == accessed.size()
+          && accessed.stream()
+                  .map(
+                      it ->
+                          clang_getCursorUSR(clang_getCursorSemanticParent(it.referenced()))
+                              .getString())
+                  .distinct()
+                  .count()
+              == 1;
     }
 
     private boolean isMemory(AstNode node) {
