@@ -137,6 +137,10 @@ final class Exceptions {
       if (cause instanceof OutOfMemoryError) {
         return StopReasons.HEAP;
       }
+      // The state after it depends on the size of the stack and on the JIT.
+      if (depth > 0 && cause instanceof StackOverflowError) {
+        return StopReasons.STACK;
+      }
       if (cause instanceof SocketException || cause instanceof UnknownHostException) {
         if (!Guards.wasThrownExplicitly(cause)) {
           return StopReasons.NETWORK;

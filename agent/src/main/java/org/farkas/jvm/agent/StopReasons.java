@@ -9,6 +9,7 @@ public final class StopReasons {
   public static final String ENDLESS = "runs too long";
   public static final String MEMORY = "allocates a huge array";
   public static final String HEAP = "fills the heap";
+  public static final String STACK = "catches an overflow of the stack";
   public static final String WAITS = "sleeps or waits";
   public static final String THREAD = "leaves a thread running";
   public static final String EXIT = "ends the JVM";
