@@ -1,5 +1,6 @@
 // Drives farkas mcp with the official client, in a project with fee.c and its suite.
-// Arguments: the launcher, and the number of further calls.
+// Arguments: the launcher, and the number of further calls. With c or cpp in place of that number,
+// the project is a library with src/fee.c or src/fee.cpp.
 const assert = require('node:assert/strict');
 const { execSync } = require('node:child_process');
 const fs = require('node:fs');
@@ -114,13 +115,33 @@ async function repeat(calls) {
   assert.ok(calls < 200 || end < 1.15 * half);
 }
 
+// No other test calls the added function.
+async function judgeLibraryTests(ending) {
+  const source = { file: `src/fee.${ending}` };
+  const text = fs.readFileSync(`farkas-out/tests/test_fee_library.${ending}`, 'utf8');
+  const [head] = /^(static void test_\w+\(\w*\)|TEST\(.*\))/m.exec(text);
+  fs.appendFileSync('include/fee.h', 'int toll(int axles);\n');
+  fs.appendFileSync(source.file, 'int toll(int axles) { return axles + 4; }\n');
+  const check = ending === 'c' ? 'expect_int' : 'EXPECT_EQ';
+  const strong = await call('judge', { ...source, test: `${head}\n{\n    ${check}(toll(3), 7);\n}` });
+  assert.match(strong.patch, /test_fee_library/);
+  assert.ok(strong.killsMutants.includes('3: axles + 4 replaced by axles - 4'), JSON.stringify(strong));
+  shell('git apply', strong.patch);
+  const weak = await call('judge', { ...source, test: `${head}\n{\n    toll(3);\n}` });
+  assert.deepEqual(weak.losesMutants, strong.killsMutants);
+}
+
 async function main() {
   client.onerror = () => {}; // the reply to the malformed line has no id
   await client.connect(transport);
   try {
-    await useEachTool();
-    await surviveBadCalls();
-    await repeat(Number(process.argv[3]));
+    if (['c', 'cpp'].includes(process.argv[3])) {
+      await judgeLibraryTests(process.argv[3]);
+    } else {
+      await useEachTool();
+      await surviveBadCalls();
+      await repeat(Number(process.argv[3]));
+    }
     assert.deepEqual(children(), []);
   } finally {
     await client.close();

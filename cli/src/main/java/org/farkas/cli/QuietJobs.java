@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.questions.Jobs;
 import org.farkas.app.questions.OpenProject;
 import org.farkas.app.report.ReportJob;
+import org.farkas.app.run.SuiteKills;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
@@ -17,6 +19,7 @@ import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
+import org.farkas.model.Mutant;
 import org.farkas.report.DiffReport;
 import org.jspecify.annotations.NullMarked;
 
@@ -95,6 +98,14 @@ record QuietJobs(Session session, FileArguments project, Settings given) impleme
   public ReportJob reports(Path out) {
     return new ReportJob(
         out, Optional.empty(), ResultArguments.languages(session, true), session.console());
+  }
+
+  @Override
+  public List<Mutant> kills(Path out, String suite, Path file, Predicate<Mutant> wanted) {
+    session.console().status(suite, "running " + suite + " on mutants");
+    List<Mutant> killed = SuiteKills.of(out, suite, file, wanted, session.budget());
+    requireNoInterrupt();
+    return killed;
   }
 
   @Override

@@ -8,6 +8,8 @@ import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The assertions are in {@code mcp-client.cjs}. */
 class McpClientTest extends RepositoryFixture {
@@ -22,13 +24,31 @@ class McpClientTest extends RepositoryFixture {
     drive(200);
   }
 
-  private void drive(int furtherCalls) throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "cpp"})
+  @InTier(Tier.ALL)
+  void aLibrarySuiteMeetsMutants(String ending) throws Exception {
+    requireClient();
+    file("include/fee.h", "int fee(int minutes);\n");
+    file(
+        "src/fee." + ending,
+        "#include \"../include/fee.h\"\nint fee(int minutes) { return minutes * 3 + 1; }\n");
+    generateAndCommit("--library=on", "--strengthen=off");
+
+    runClient(ending);
+  }
+
+  private static void requireClient() {
     Tools.require("node", "git");
     Tools.require(
         Optional.ofNullable(System.getenv("NODE_PATH"))
             .filter(it -> Files.exists(Path.of(it, "@modelcontextprotocol/sdk")))
             .isPresent(),
         "@modelcontextprotocol/sdk in NODE_PATH");
+  }
+
+  private void drive(int furtherCalls) throws Exception {
+    requireClient();
     file(
         "fee.c",
         """
@@ -41,11 +61,15 @@ class McpClientTest extends RepositoryFixture {
         """);
     generateAndCommit("--library=off");
 
+    runClient(String.valueOf(furtherCalls));
+  }
+
+  private void runClient(String task) throws Exception {
     must(
-        "FARKAS_NO_BUILD=1 node '%s' '%s' %d"
+        "FARKAS_NO_BUILD=1 node '%s' '%s' %s"
             .formatted(
                 Path.of("src/test/resources/mcp-client.cjs").toRealPath(),
                 Path.of("../farkas").toRealPath(),
-                furtherCalls));
+                task));
   }
 }

@@ -69,8 +69,17 @@ public final class Answers {
       String note,
       String patch) {}
 
-  /** The verdicts of {@code diff}. */
-  public record Comparison(String summary, List<Change> functions, List<String> errors) {}
+  /**
+   * The verdicts of {@code diff}.
+   *
+   * @param omitted how many further functions there are; they are the least important ones
+   */
+  public record Comparison(
+      String summary,
+      List<Change> functions,
+      @Nullable Integer omitted,
+      List<String> notCompared,
+      List<String> errors) {}
 
   /** A function with its examples, or the reason of its verdict. */
   public record Change(String name, String file, int line, String verdict, List<String> details) {}

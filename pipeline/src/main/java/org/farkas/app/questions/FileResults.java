@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.report.ReportJob;
 import org.farkas.base.json.RecordJson;
@@ -45,7 +48,7 @@ record FileResults(
     List<Suite> suites =
         parts.stream()
             .filter(it -> Files.isRegularFile(out.resolve(it.path("suite").asText(""))))
-            .map(it -> Suite.read(out, it.path("suite").asText(), !it.has("file")))
+            .map(it -> Suite.read(out, it.path("suite").asText()))
             .toList();
     Map<String, List<ModuleReport.Change>> changes = new LinkedHashMap<>();
     for (JsonNode part : parts) {
@@ -61,6 +64,13 @@ record FileResults(
   /** Its own, or else that of its library. */
   Optional<Suite> suite() {
     return suites.stream().findFirst();
+  }
+
+  /** The tests of a suite that fail or do not build. */
+  Set<String> failing(Suite suite) {
+    return changes.getOrDefault(suite.path(), List.of()).stream()
+        .flatMap(it -> suite.test(it.test()).stream())
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** The targets of a line. A decision has those of all its conditions. */

@@ -2,8 +2,10 @@ package org.farkas.app.questions;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.farkas.app.report.ReportJob;
 import org.farkas.job.options.Settings;
+import org.farkas.model.Mutant;
 import org.farkas.report.DiffReport;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,6 +16,9 @@ public interface Jobs {
   void run(Path out, Settings settings);
 
   ReportJob reports(Path out);
+
+  /** Of some mutants of a C or C++ file, those that a suite of the folder kills. */
+  List<Mutant> kills(Path out, String suite, Path file, Predicate<Mutant> wanted);
 
   DiffReport diff(String old, List<String> functions, Path out, Settings settings);
 }

@@ -21,6 +21,7 @@ import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
+import org.farkas.model.OpenReason;
 import org.farkas.report.DiffReport;
 import org.farkas.report.coverage.Site;
 import org.farkas.report.coverage.TargetResult;
@@ -78,7 +79,7 @@ public final class OpenProject {
                 site.line(),
                 site.function(),
                 Answers.cut(gap.targets().stream().map(TargetResult::title).toList()),
-                gap.explanation().summary()));
+                why(gap)));
       }
     }
     return new Answers.Gaps(
@@ -92,6 +93,14 @@ public final class OpenProject {
                 .toList()),
         gaps,
         next);
+  }
+
+  /** A check does not search, so only a stored result has a reason. */
+  private static String why(Site.Gap gap) {
+    String reason = gap.explanation().summary();
+    return reason.startsWith(OpenReason.Kind.NOT_TRIED.label())
+        ? "no test covers it, and no search has tried it; ask reach"
+        : reason;
   }
 
   /** A test, a proof or a reason for each target of a line. */
@@ -131,6 +140,10 @@ public final class OpenProject {
                           it.verdict().toString(),
                           it.details()))
               .toList(),
+          report.functions().size() > Answers.MAX_ITEMS
+              ? report.functions().size() - Answers.MAX_ITEMS
+              : null,
+          Answers.cut(report.notCompared()),
           Answers.cut(report.errors()));
     }
   }

@@ -4,8 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.committed.text.Piece;
@@ -23,9 +25,9 @@ import org.jspecify.annotations.NullMarked;
  * @param path of its main file, from the output folder
  */
 @NullMarked
-record Suite(String path, SuiteText text, boolean ofLibrary) {
+record Suite(String path, SuiteText text) {
   /** A test of an installed Java suite has run in place of one in the folder. */
-  static Suite read(Path out, String path, boolean ofLibrary) {
+  static Suite read(Path out, String path) {
     Path file = out.resolve(path);
     Path installed = out.resolve(Path.of(path).getName(0)).resolve(CommittedFolder.INSTALLED_COPY);
     Path header = file.resolveSibling(name(file).replaceFirst("\\.\\w+$", ".h"));
@@ -34,7 +36,7 @@ record Suite(String path, SuiteText text, boolean ofLibrary) {
     if (Files.exists(header)) {
       texts.put(name(header), text(header));
     }
-    return new Suite(path, new SuiteText(texts), ofLibrary);
+    return new Suite(path, new SuiteText(texts));
   }
 
   private static String name(Path file) {
@@ -46,12 +48,14 @@ record Suite(String path, SuiteText text, boolean ofLibrary) {
   }
 
   Suite with(SuiteText other) {
-    return new Suite(path, other, ofLibrary);
+    return new Suite(path, other);
   }
 
-  /** Whether its edited tests run on mutants. In C and C++, only a file's plain suite does. */
-  boolean meetsMutants() {
-    return path.endsWith(".java") || (!ofLibrary && text.words().contains("farkas_main"));
+  /** The same with one test. */
+  Suite only(String test) {
+    Set<String> others = new HashSet<>(text.tests());
+    others.remove(test);
+    return with(text.without(others));
   }
 
   /** The test that results call by a name. */

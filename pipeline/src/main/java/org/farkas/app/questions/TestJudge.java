@@ -76,6 +76,9 @@ record TestJudge(OpenProject project, Path file, Jobs jobs) {
     GivenTest test = new GivenTest(suite.text(), code);
     Suite with = suite.with(test.inSuite());
     FileResults results = run(with, "");
+    // The file may lack a suite of its own, which is no fault of a test of its library.
+    List<ModuleReport.Change> known =
+        project.checked(file, "", jobs).changes().getOrDefault("", List.of());
     return new Attempt(
         suite,
         test,
@@ -83,6 +86,7 @@ record TestJudge(OpenProject project, Path file, Jobs jobs) {
         results,
         Stream.of(suite.path(), "")
             .flatMap(it -> results.changes().getOrDefault(it, List.of()).stream())
+            .filter(it -> !known.contains(it))
             .filter(it -> !it.compared() || with.test(it.test()).equals(Optional.of(test.name())))
             .findFirst());
   }
@@ -92,23 +96,31 @@ record TestJudge(OpenProject project, Path file, Jobs jobs) {
     Suite suite = passed.suite;
     Suite with = passed.with;
     GivenTest test = passed.test;
-    String criterion = suite.meetsMutants() ? "mutation" : "";
-    FileResults after = suite.meetsMutants() ? run(with, criterion) : passed.results;
+    String criterion = project.isJava ? "mutation" : "";
+    FileResults after = project.isJava ? run(with, criterion) : passed.results;
     // A test that the suite holds already is compared with its absence.
     boolean isThere = with.text().hasCodeOf(suite.text());
-    FileResults before =
-        isThere
-            ? run(suite.with(suite.text().without(Set.of(test.name()))), criterion)
-            : project.checked(file, criterion, jobs);
+    Suite without = isThere ? suite.with(suite.text().without(Set.of(test.name()))) : suite;
+    FileResults before = isThere ? run(without, criterion) : project.checked(file, criterion, jobs);
+    TestKills.Difference kills =
+        new TestKills.Difference(onlyIn(after, before, true), onlyIn(before, after, true));
+    String note = "";
+    try {
+      if (!project.isJava) {
+        kills = new TestKills(project, file, jobs).of(test.name(), without, with, after);
+      }
+    } catch (DiagnosticException e) {
+      note = "a suite cannot run on mutants: " + e.diagnostic().message();
+    }
     return new Answers.Judgement(
         test.name(),
         true,
         "",
         onlyIn(after, before, false),
         onlyIn(before, after, false),
-        suite.meetsMutants() ? onlyIn(after, before, true) : List.of(),
-        suite.meetsMutants() ? onlyIn(before, after, true) : List.of(),
-        suite.meetsMutants() ? "" : "mutants are not run for edited tests of this kind of suite",
+        kills.gained(),
+        kills.lost(),
+        note,
         isThere ? "" : with.patchOf(suite, project));
   }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record CommittedSuite(Path tests, SuiteBuild build) {
   /** The time limit of one test, as in the trial before its delivery. */
-  private static final long TEST_MILLIS = 10_000;
+  static final long TEST_MILLIS = 10_000;
 
   /** How far an attempt to run the suite has come. */
   public enum End {

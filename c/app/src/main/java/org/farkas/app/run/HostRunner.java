@@ -117,7 +117,7 @@ final class HostRunner {
   }
 
   /** Adds the flags of the suite's framework, or returns why it is missing. */
-  private Optional<String> framework(
+  Optional<String> framework(
       Path folder, SuiteBuild build, List<String> headers, List<String> libraries) {
     if (build.needsUnity()) {
       String unity = variable("UNITY", build.unity().isEmpty() ? "unity" : build.unity());
@@ -139,7 +139,7 @@ final class HostRunner {
   }
 
   /** Returns why there is no program. */
-  private Optional<String> build(Path folder, SuiteBuild build, Path program) {
+  Optional<String> build(Path folder, SuiteBuild build, Path program) {
     List<String> headers = new ArrayList<>();
     List<String> libraries = new ArrayList<>();
     Optional<String> missing = framework(folder, build, headers, libraries);

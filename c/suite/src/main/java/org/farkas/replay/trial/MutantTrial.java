@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,7 @@ public final class MutantTrial {
   private static final int BATCH = 40;
 
   private static final long BATCH_MILLIS = 120_000;
+  private static final String NOT_PASSING = "it does not pass when all mutants are switched off";
   private static final Pattern RUN =
       Pattern.compile("(?ms)^@mutant (-?\\d+)$(.*?)^@status (\\d+)$");
   private static final Pattern UNREACHED = Pattern.compile("(?m)^@unreached (\\d+)$");
@@ -39,6 +41,13 @@ public final class MutantTrial {
   private final Path work;
   private final Path program;
   private final Path log;
+
+  /** Takes a program that is linked with a {@link #runner}. */
+  public MutantTrial(Path program) {
+    this.work = program.resolveSibling("");
+    this.program = program;
+    this.log = work.resolve("output.txt");
+  }
 
   /**
    * Builds the program in an empty folder.
@@ -49,16 +58,8 @@ public final class MutantTrial {
    */
   public MutantTrial(BuildToolchain toolchain, SuiteBuild build, int mutants, Path work)
       throws IOException {
-    this.work = work;
-    this.program = work.resolve("program");
-    this.log = work.resolve("output.txt");
-
-    Path runner =
-        Files.writeString(
-            work.resolve("mutants.c"), Resources.text(MutantTrial.class, "mutants.c"));
-    SuiteBuild.Part part =
-        new SuiteBuild.Part(
-            runner.toString(), List.of("-ffreestanding", "-DFARKAS_MUTANTS=" + mutants));
+    this(work.resolve("program"));
+    SuiteBuild.Part part = runner(mutants, work);
     SuiteCompiler compiler =
         new SuiteCompiler(
             toolchain,
@@ -73,7 +74,16 @@ public final class MutantTrial {
     }
   }
 
-  private static DiagnosticException failure(String message) {
+  /** Writes the part of a program that chooses among so many mutants. */
+  public static SuiteBuild.Part runner(int mutants, Path work) throws IOException {
+    Path runner =
+        Files.writeString(
+            work.resolve("mutants.c"), Resources.text(MutantTrial.class, "mutants.c"));
+    return new SuiteBuild.Part(
+        runner.toString(), List.of("-ffreestanding", "-DFARKAS_MUTANTS=" + mutants));
+  }
+
+  public static DiagnosticException failure(String message) {
     return DiagnosticException.unsupported("mutants-not-run", message, "");
   }
 
@@ -105,6 +115,28 @@ public final class MutantTrial {
     return runs;
   }
 
+  /**
+   * The mutants on which the program fails. Only its exit status counts, so it may use any
+   * framework.
+   *
+   * @throws DiagnosticException if it fails without a mutant
+   */
+  public Set<Integer> failing(List<Integer> mutants, Budget whole) throws IOException {
+    Set<Integer> failing = new HashSet<>();
+    for (int i = 0; i < mutants.size() && !whole.cancelled(); i += BATCH) {
+      Matcher run = RUN.matcher(output(mutants.subList(i, Math.min(i + BATCH, mutants.size()))));
+      if (!run.find() || !run.group(3).equals("0")) {
+        throw failure(NOT_PASSING);
+      }
+      while (run.find()) {
+        if (!run.group(3).equals("0")) {
+          failing.add(Integer.valueOf(run.group(1)));
+        }
+      }
+    }
+    return failing;
+  }
+
   private String output(List<Integer> batch) throws IOException {
     ProcessBuilder builder =
         ChildProcess.builder(List.of(program.toString()))
@@ -130,7 +162,7 @@ public final class MutantTrial {
     Matcher run = RUN.matcher(output);
     Map<Integer, Boolean> original = run.find() ? results(run.group(2)) : Map.of();
     if (original.size() != tests.size() || !original.containsValue(true)) {
-      throw failure("it does not pass when all mutants are switched off");
+      throw failure(NOT_PASSING);
     }
     Map<Integer, MutantRun> runs = new HashMap<>();
     while (run.find()) {

@@ -108,6 +108,11 @@ public final class MutatedText {
         declaration);
   }
 
+  /** The same for a whole translation unit, with the switch of {@code mutants.c}. */
+  public static MutatedText ofUnit(String text, List<Change> changes, boolean cpp) {
+    return declaring(cpp ? CPP_SWITCH : C_SWITCH, text, changes);
+  }
+
   /** The text of a C++ file. */
   public static MutatedText ofCpp(
       String text,

@@ -131,4 +131,9 @@ public final class HeaderHosts {
   public static boolean isHost(Path file) {
     return file.toString().contains(FOLDER);
   }
+
+  /** The path of a host without its output folder, which may be a copy; any other as it is. */
+  public static String portable(String file) {
+    return file.substring(Math.max(0, file.indexOf(FOLDER)));
+  }
 }
