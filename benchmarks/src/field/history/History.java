@@ -23,6 +23,9 @@ public final class History implements Callable<Integer> {
   @Option(names = "--diff", description = "only time farkas diff on each commit")
   boolean diff;
 
+  @Option(names = "--refactorings", description = "only run farkas diff on refactorings.json")
+  boolean refactorings;
+
   @Option(
       names = "--language",
       split = ",",
@@ -50,6 +53,13 @@ public final class History implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
+      if (refactorings) {
+        Refactorings.run(
+            folder.toAbsolutePath(),
+            Files.createTempDirectory(
+                Files.createDirectories(keep.toAbsolutePath()), "refactorings-"));
+        return 0;
+      }
       List<Subject> chosen =
           Stream.of(
                   new ObjectMapper()

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -58,8 +59,7 @@ final class Replay {
           Locale.ROOT,
           "| %s | %s | %d | %.1f |%n",
           commit,
-          RecordJson.tree(out.resolve("diff.json")).findValuesAsText("verdict").stream()
-              .collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting())),
+          verdicts(out),
           run.status(),
           run.seconds());
     }
@@ -73,6 +73,12 @@ final class Replay {
         median / first,
         first);
     return broken;
+  }
+
+  /** How many rows of a comparison have each verdict. */
+  static Map<String, Long> verdicts(Path out) {
+    return RecordJson.tree(out.resolve("diff.json")).findValuesAsText("verdict").stream()
+        .collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting()));
   }
 
   /** Returns the number of broken rules. */
