@@ -97,7 +97,7 @@ final class DiffCommand extends Subcommand {
               Options.ALLOW_UNCONTAINED),
           Map.of(
               Options.LIBRARY,
-              "Also compare open C functions through the public interface (default: auto).",
+              "Compare C and C++ through the public interface first (default: auto).",
               Options.BUDGET,
               "Time for the search of a changed function, and again for its proof (default: 5s)."
                   + " Unchanged callers get a fifth.",

@@ -90,7 +90,9 @@ class DiffOracleTest extends DiffFixture {
     List<String[]> before = enumerated("old");
     List<String[]> after = enumerated("new");
 
-    assertThat(diff("--budget=300ms")).as(said()).isOne();
+    assertThat(diff("--budget=300ms", "--library=" + (seed % 2 == 0 ? "on" : "off")))
+        .as(said())
+        .isOne();
 
     Map<String, String> verdicts = verdicts();
     assertThat(verdicts).containsOnlyKeys(names).containsValue("same");

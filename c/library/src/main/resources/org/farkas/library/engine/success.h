@@ -3,9 +3,11 @@
 /* The observations of an earlier run, which a changed library must not repeat. */
 static struct observations expected;
 
+static int is_shown_again(const struct observation *one) { return is_repeated(one, observing) || (one->kind == NOT_NULL && is_seen(one, observing)); }
+
 static int shows_expected(void) {
   for (int i = 0; i < expected.count; i++) {
-    if (!is_repeated(&expected.all[i], observing) && !(expected.all[i].kind == NOT_NULL && is_seen(&expected.all[i], observing))) return 0;
+    if (!is_shown_again(&expected.all[i])) return 0;
   }
   return 1;
 }

@@ -2,7 +2,7 @@
  * Compares two versions of a library. The second copy holds the new one, whose slots follow those
  * of the old. Both guide the search, and every scenario runs on both.
  */
-enum { DIFFERENCES_PER_CALL = 2, MILLIS_AFTER_DIFFERENCE = 1000 };
+enum { DIFFERENCES_PER_CALL = 2 };
 
 /* A difference is a fault of the new version or another value, in the step with this index. */
 static int differing_step, new_faults, wants_fault;
@@ -24,7 +24,10 @@ static int differs_from_last_run(const struct scenario *scenario) {
   if (!runs_on_new(scenario)) return new_faults;
   for (int i = 0; i < expected.count; i++) {
     const struct observation *each = &expected.all[i];
-    if (!is_repeated(each, observing) && !(each->kind == NOT_NULL && is_seen(each, observing))) return differing_step = MIN(each->step, scenario->count - 1), 1;
+    if (!is_shown_again(each)) return differing_step = MIN(each->step, scenario->count - 1), 1;
+  }
+  for (const struct observation *each = observing->all; each < observing->all + observing->count; each++) {
+    if (each->kind == THROWS && !is_repeated(each, &expected)) return differing_step = each->step, 1;
   }
   return 0;
 }
@@ -56,8 +59,7 @@ static void compare_versions(const struct scenario *given) {
       shrink_all(&scenario);
       if (differs_for_certain(&scenario) && is_stable(&scenario)) {
         print_test(&scenario, differing_step, NEXT(shared->next_test), 0);
-        called->differences[wants_fault]++;
-        if (!shared->end) shared->end = now_millis() + MILLIS_AFTER_DIFFERENCE;
+        if (called->differences[wants_fault]++ == 0) shared->end = now_millis() + settings.search_millis / 4;
       }
     }
   }

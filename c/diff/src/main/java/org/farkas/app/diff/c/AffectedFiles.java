@@ -36,6 +36,9 @@ final class AffectedFiles {
   /** By their symbols, the functions that a changed one calls more or less often than before. */
   final Set<String> recounted = new HashSet<>();
 
+  /** The symbols with other code of their own. */
+  final Set<String> edited = new HashSet<>();
+
   /** The symbols that may mean something else in some file. */
   final Set<String> affected = new HashSet<>();
 
@@ -82,6 +85,7 @@ final class AffectedFiles {
           .filter(it -> matters(file, it))
           .forEach(
               name -> {
+                edited.add(name);
                 affected.add(name);
                 List<String> was = uses(before, file, name);
                 List<String> now = uses(after, file, name);

@@ -15,8 +15,10 @@ import org.farkas.app.project.ProjectModules.Open;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
+import org.farkas.report.DiffReport;
 import org.farkas.report.console.Phrases;
 import org.farkas.source.CppFunction;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Divides a module's time among the proofs and searches of its functions. */
@@ -70,7 +72,8 @@ final class DiffSchedule {
     // One macro, or a shift of line numbers, can edit many functions.
     for (boolean rewritten : List.of(true, false)) {
       List<Pair> some = first.stream().filter(it -> it.rewritten() == rewritten).toList();
-      some.forEach(it -> proofs.tryFirst(it, time));
+      some.stream().filter(it -> !takesNativeVerdict(it)).forEach(it -> proofs.tryFirst(it, time));
+      compareNatively(some, time);
       job.forAll(some, it -> it.place().name(), it -> decide(it, job.millis(true), time));
     }
     Budget rest = time.slice(job.forCallers(start).remainingMillis());
@@ -78,8 +81,10 @@ final class DiffSchedule {
         pairs.stream().filter(urgent.negate()).toList(),
         it -> it.place().name(),
         it -> {
-          proofs.tryFirst(it, rest);
-          decide(it, job.millis(false), rest);
+          if (!takesNativeVerdict(it)) {
+            proofs.tryFirst(it, rest);
+            decide(it, job.millis(false), rest);
+          }
         });
     for (Pair each : pairs) {
       if (!functions.isPublic(each.after())
@@ -106,11 +111,41 @@ final class DiffSchedule {
         .toList();
   }
 
+  /** A proof of a loop often takes less time than the builds of the native comparison. */
+  private void compareNatively(List<Pair> some, Budget time) {
+    LibraryDiff library = module.project.library;
+    Language language = Language.of(module.file);
+    Predicate<Pair> unproved = it -> job.wants(it.place().name()) && proofs.same(it).isEmpty();
+    if (library.isUntried(language)) {
+      Budget brief = time.slice(job.millis(true) / 2);
+      some.stream().filter(unproved).forEach(it -> proofs.tryOthers(it, brief));
+      library.compare(language, some.stream().filter(unproved).toList());
+    }
+    pairs.forEach(this::takesNativeVerdict);
+    some.stream()
+        .filter(unproved)
+        .filter(it -> it.edited() && !isDifferent(it))
+        .forEach(verdicts::throughCallers);
+  }
+
+  private boolean takesNativeVerdict(Pair pair) {
+    if (proofs.same(pair).isEmpty()) {
+      module.project.library.verdict(pair).ifPresent(it -> verdicts.put(pair, it));
+    }
+    return isDifferent(pair);
+  }
+
+  private boolean isDifferent(Pair pair) {
+    return verdicts.verdict(pair).verdict() == DiffReport.Verdict.DIFFERENT;
+  }
+
   /** A quick search comes before the slow proofs, and those before the slow search. */
   private void decide(Pair pair, long millis, Budget time) {
-
     proofs.same(pair).ifPresent(it -> verdicts.put(pair, it));
-    if (time.exhausted() || proofs.isFinal(pair) || !job.wants(pair.place().name())) {
+    if (time.exhausted()
+        || isDifferent(pair)
+        || proofs.isFinal(pair)
+        || !job.wants(pair.place().name())) {
       return;
     }
     verdicts.put(pair, proofs.same(pair).orElse(proofs.open(pair, 0, "its search has failed")));
@@ -124,6 +159,9 @@ final class DiffSchedule {
       try (DifferenceSearch search =
           new DifferenceSearch(
               new Unit(before, pair.before()), new Unit(after, pair.after()), change, job.whole)) {
+        search.replay(
+            module.project.committed.of(after.source().name(), pair.after()),
+            job.whole.slice(millis / 5));
         search.natively(job.whole.slice(millis / 5));
         if (!search.hasFound()) {
           proofs.tryOthers(pair, time.slice(Math.min(millis, time.remainingMillis() / 5)));

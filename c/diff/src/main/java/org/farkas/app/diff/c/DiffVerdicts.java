@@ -96,7 +96,7 @@ final class DiffVerdicts {
   }
 
   /** Takes the examples of an instance, or of the nearest caller that reaches no other edit. */
-  private void throughCallers(Pair pair) {
+  void throughCallers(Pair pair) {
     Stream<Pair> instances =
         pairs.stream().filter(it -> it.after().template().equals(Optional.of(pair.after().name())));
     Stream<Pair> callers =

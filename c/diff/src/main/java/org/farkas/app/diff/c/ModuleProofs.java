@@ -49,6 +49,9 @@ final class ModuleProofs {
   /** The symbols with a callee that was proved after their first attempt. */
   private final Set<String> helped = ConcurrentHashMap.newKeySet();
 
+  /** The attempts that more time would not help, each with the number of proofs before it. */
+  private final Set<List<Object>> failed = ConcurrentHashMap.newKeySet();
+
   /** The proved symbols that may be defined on more inputs now. */
   private final Set<String> widened = ConcurrentHashMap.newKeySet();
 
@@ -98,11 +101,13 @@ final class ModuleProofs {
                 Method.OTHERS.stream().filter(known.helps()))
             .toList();
     for (Method each : methods) {
-      if (!proofs.containsKey(pair.place()) && !time.exhausted()) {
-        bounds.merge(
-            pair.place(),
-            attempt(pair, each, methods.size() == 1 ? 2 * share : share).bound(),
-            Math::max);
+      List<Object> key = List.of(pair.place(), each, proofs.size());
+      if (!proofs.containsKey(pair.place()) && !time.exhausted() && !failed.contains(key)) {
+        Result result = attempt(pair, each, methods.size() == 1 ? 2 * share : share);
+        bounds.merge(pair.place(), result.bound(), Math::max);
+        if (!result.late()) {
+          failed.add(key);
+        }
       }
     }
   }

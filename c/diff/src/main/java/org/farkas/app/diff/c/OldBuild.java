@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.app.SourceRequest;
@@ -17,6 +18,7 @@ import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.RecordJson;
 import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
@@ -53,12 +55,12 @@ record OldBuild(DiffJob job, CProject.Selection given) {
   private void relocate(Path database) {
     Path real = ProjectFiles.real(database);
     Path copy = job.versions.old(database);
-    if (!Files.exists(job.versions.old(real).resolveSibling(""))) {
-      TreeCopy.copy(
-          real.resolveSibling(""),
-          job.versions.old(real).resolveSibling(""),
-          Set.of(job.out.path()));
-    }
+    copyIfMissing(real.resolveSibling(""));
+    RecordJson.tree(real).findValuesAsText("directory").stream()
+        .distinct()
+        .map(it -> ProjectFiles.real(real.resolveSibling(it)))
+        .filter(it -> it.startsWith(job.versions.top) && Files.isDirectory(it) && isInBuild(it))
+        .forEach(this::copyIfMissing);
     String text =
         job.versions.relocated(
             ProjectFiles.text(Files.exists(copy) ? copy : database, StandardCharsets.UTF_8));
@@ -79,6 +81,25 @@ record OldBuild(DiffJob job, CProject.Selection given) {
                 job.user.note(
                     "warning: %s has changed, but both versions get the flags of %s; pass --build to ask each build"
                         .formatted(job.root.relativize(it), job.root.relativize(database))));
+  }
+
+  /** The old version lacks build folders, but a database needs their generated headers. */
+  private void copyIfMissing(Path folder) {
+    Path parent = folder.resolveSibling("");
+    if (Files.exists(job.versions.old(folder))) {
+      return;
+    }
+    if (parent.startsWith(job.versions.top)
+        && !Files.exists(job.versions.old(parent))
+        && isInBuild(parent)) {
+      copyIfMissing(parent);
+    } else {
+      TreeCopy.copy(folder, job.versions.old(folder), Set.of(job.out.path()));
+    }
+  }
+
+  private static boolean isInBuild(Path folder) {
+    return Stream.iterate(folder, Objects::nonNull, Path::getParent).anyMatch(TreeCopy::isOutput);
   }
 
   ModuleOptions relocated(ModuleOptions options) {

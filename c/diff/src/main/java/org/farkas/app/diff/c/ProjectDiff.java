@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.farkas.app.diff.DiffJob;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.buildsystem.BuildChoices;
+import org.farkas.app.project.kept.CommittedScenarios;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
@@ -39,6 +40,8 @@ public final class ProjectDiff {
   final AffectedFiles files;
   final DifferenceTests tests;
   final BuildChanges build;
+  final CommittedScenarios committed;
+  final LibraryDiff library;
 
   /** The symbols that are proved the same. */
   final Set<String> same = ConcurrentHashMap.newKeySet();
@@ -52,10 +55,8 @@ public final class ProjectDiff {
   /** The functions of headers that a module has taken. */
   final Set<List<Object>> claimed = new HashSet<>();
 
-  /** The symbols with other code of their own. */
-  private final Set<String> edits = new HashSet<>();
-
-  private ProjectDiff(DiffJob job, CProject old, CProject current) {
+  private ProjectDiff(
+      DiffJob job, CProject old, CProject current, Path suites, boolean withLibrary) {
     this.job = job;
     this.before = new ProjectVersion(old, job);
     this.after = new ProjectVersion(current, job);
@@ -63,6 +64,8 @@ public final class ProjectDiff {
     addDeletedFiles();
     this.files = new AffectedFiles(job, before, after);
     this.build = new BuildChanges(job, before, after, files);
+    this.committed = CommittedScenarios.in(suites);
+    this.library = new LibraryDiff(this, withLibrary);
   }
 
   /**
@@ -93,10 +96,8 @@ public final class ProjectDiff {
         CProject current =
             new CProject(build.current(), options.apply(out), modules, job.user, job.whole);
         CProject earlier = old.result()) {
-      new ProjectDiff(job, earlier, current)
-          .compare(
-              selection.includes().isEmpty() && !selection.isOneFile(),
-              Optional.of(committed).filter(_ -> withLibrary));
+      new ProjectDiff(job, earlier, current, committed, withLibrary)
+          .compare(selection.includes().isEmpty() && !selection.isOneFile());
     }
   }
 
@@ -131,7 +132,7 @@ public final class ProjectDiff {
     }
   }
 
-  private void compare(boolean wholeProject, Optional<Path> librarySuites) {
+  private void compare(boolean wholeProject) {
     long start = job.whole.nowMillis();
     exported(before, after, it -> job.add(Compared.removed(it)));
     exported(after, before, job::added);
@@ -149,7 +150,6 @@ public final class ProjectDiff {
       boolean first = unread.removeAll(Set.copyOf(after.code(file).bitcode().files()));
       for (Path old : predecessors(file)) {
         ModuleDiff module = new ModuleDiff(this, old, file);
-        edits.addAll(module.changes.edited());
         if (first || module.hasOwnChanges()) {
           job.attempt(job.root.relativize(file).toString(), () -> module.run(job.whole));
         } else {
@@ -163,7 +163,7 @@ public final class ProjectDiff {
         job.attempt(job.root.relativize(each.file).toString(), () -> each.run(rest));
       }
     }
-    librarySuites.ifPresent(it -> job.attempt("the library", new LibraryDiff(this, it)::run));
+    library.reportRest();
     if (!job.whole.cancelled()) {
       List<Path> touched =
           files.touched.stream()
@@ -180,7 +180,7 @@ public final class ProjectDiff {
    * Whether only one function or variable has changed, apart from those that are proved the same.
    */
   boolean hasOneEdit() {
-    return edits.stream().filter(it -> !same.contains(it)).count() == 1;
+    return files.edited.stream().filter(it -> !same.contains(it)).count() == 1;
   }
 
   private static String stem(Path file) {

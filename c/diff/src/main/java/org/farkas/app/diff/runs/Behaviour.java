@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * What one version has done on a scenario, by names that are the same in both versions.
  *
  * @param end how it has ended, in words
+ * @param bySanitizers whether the machine has stopped before its end, so that they have judged it
  */
 @NullMarked
 record Behaviour(
@@ -27,7 +28,8 @@ record Behaviour(
     Ending ending,
     String end,
     Map<String, Fact> facts,
-    List<String> commands) {
+    List<String> commands,
+    boolean bySanitizers) {
   /** The name of the fact for the returned value. */
   static final String RESULT = "result";
 
@@ -55,6 +57,10 @@ record Behaviour(
   }
 
   record Mismatch(Kind kind, String what, String was, String now, boolean predicted) {}
+
+  Behaviour ofSanitizers() {
+    return new Behaviour(inputs, run, unknown, ending, end, facts, commands, true);
+  }
 
   boolean faults() {
     return ending.compareTo(Ending.UNDEFINED) >= 0;

@@ -30,6 +30,7 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.strategy.strengthen.NearbyInputs;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.scenario.Scenario;
@@ -44,6 +45,9 @@ import org.jspecify.annotations.NullMarked;
 public final class DifferenceSearch implements AutoCloseable {
   private static final int BATCH = 12;
   private static final int MAX_PARENTS = 200;
+
+  /** Of the agreeing runs on two paths, the machine gets so many, and then one in so many. */
+  private static final int SAMPLE = 8;
 
   /** Following a longer run symbolically can take all the time of a function. */
   private static final int MAX_SOLVED_MARKS = 2_000;
@@ -74,12 +78,16 @@ public final class DifferenceSearch implements AutoCloseable {
   private final Map<Kind, Trial> found = new EnumMap<>(Kind.class);
   private final Set<Scenario> tried = new HashSet<>();
   private final Set<List<Object>> paths = new HashSet<>();
+  private final Map<List<?>, Integer> visits = new HashMap<>();
   private final List<Trial> parents = new ArrayList<>();
   private final Deque<Trial> unsolved = new ArrayDeque<>();
   private final Map<List<Object>, NearbyInputs> nearby = new HashMap<>();
   private final Map<List<Object>, SeedVectors> seeds = new HashMap<>();
   private int patience = 2;
   private long runs;
+
+  /** Whether a run has not ended, which the machine notices sooner than a native run. */
+  private boolean hasEndless;
 
   public DifferenceSearch(Unit old, Unit current, Change change, Budget whole) {
     try (Background<?> _ =
@@ -118,6 +126,14 @@ public final class DifferenceSearch implements AutoCloseable {
   /** The scenarios that both versions have run, and on which the old one is defined. */
   public long runs() {
     return runs;
+  }
+
+  /** Compares the scenarios of committed tests. */
+  public void replay(List<Scenario> committed, Budget budget) {
+    committed.stream()
+        .takeWhile(_ -> !budget.exhausted() && !hasFound())
+        .flatMap(it -> after.inputs(it).stream())
+        .forEach(it -> offer(after, it));
   }
 
   /** Searches without a solver. */
@@ -174,7 +190,7 @@ public final class DifferenceSearch implements AutoCloseable {
           .varied(parent.inputs(), parents.get(random.nextInt(parents.size())).inputs())
           .limit(BATCH)
           .takeWhile(_ -> !budget.exhausted())
-          .forEach(it -> offer(parent.origin(), it));
+          .forEach(it -> offerRandom(parent.origin(), it));
     }
   }
 
@@ -191,7 +207,7 @@ public final class DifferenceSearch implements AutoCloseable {
     Stream.generate(vectors::next)
         .limit(BATCH)
         .takeWhile(_ -> !budget.exhausted())
-        .forEach(it -> offer(side, it));
+        .forEach(it -> offerRandom(side, it));
   }
 
   private NearbyInputs near(Side side, InputVector inputs) {
@@ -210,19 +226,49 @@ public final class DifferenceSearch implements AutoCloseable {
   }
 
   private void offer(Side origin, InputVector inputs) {
-    origin
-        .scenario(inputs)
-        .filter(it -> after.needsSetUp() || trials.setUp(it).isEmpty())
-        .filter(tried::add)
+    fresh(origin, inputs)
         .flatMap(it -> trials.run(origin, inputs, it, false))
         .ifPresent(this::keep);
+  }
+
+  /**
+   * The machine is slow, so it gets a random input only if the native runs differ. It also gets a
+   * sample of each pair of paths, because it alone sees the arguments of stubs.
+   */
+  private void offerRandom(Side origin, InputVector inputs) {
+    fresh(origin, inputs)
+        .filter(it -> !agreesOnKnownPaths(it))
+        .flatMap(it -> trials.run(origin, inputs, it, false))
+        .ifPresent(this::keep);
+  }
+
+  private boolean agreesOnKnownPaths(Scenario scenario) {
+    boolean skips =
+        !hasEndless
+            && trials
+                .agreeing(scenario)
+                .map(
+                    it ->
+                        visits.merge(
+                            it.stream().map(DifferenceSearch::words).toList(), 1, Integer::sum))
+                .filter(count -> count > SAMPLE && count % SAMPLE != 0)
+                .isPresent();
+    runs += skips ? 1 : 0;
+    return skips;
+  }
+
+  private Optional<Scenario> fresh(Side origin, InputVector inputs) {
+    return origin
+        .scenario(inputs)
+        .filter(it -> after.needsSetUp() || trials.setUp(it).isEmpty())
+        .filter(tried::add);
   }
 
   private void keep(Trial trial) {
     runs += trial.was().faults() ? 0 : 1;
     if (!trial.was().faults()
         && parents.size() < MAX_PARENTS
-        && paths.add(List.of(words(trial.was()), words(trial.now())))) {
+        && paths.add(List.of(words(trial.was().run()), words(trial.now().run())))) {
       parents.add(trial);
       if (Math.max(trial.was().run().trace().size(), trial.now().run().trace().size())
           <= MAX_SOLVED_MARKS) {
@@ -232,6 +278,7 @@ public final class DifferenceSearch implements AutoCloseable {
     boolean endless =
         trial.was().ending() == Behaviour.Ending.ENDLESS
             || trial.now().ending() == Behaviour.Ending.ENDLESS;
+    hasEndless |= endless;
     for (Kind kind : trial.mismatches().keySet()) {
       Trial known = found.get(kind);
       if ((known == null || trials.doubts(trial) < trials.doubts(known))
@@ -258,8 +305,8 @@ public final class DifferenceSearch implements AutoCloseable {
   }
 
   /** Which marks a run has passed, and whether once, twice or more often. */
-  private static Map<Integer, Integer> words(Behaviour behaviour) {
-    Trace trace = behaviour.run().trace();
+  private static Map<Integer, Integer> words(NativeRun run) {
+    Trace trace = run.trace();
     Map<Integer, Integer> counts = new HashMap<>();
     IntStream.range(0, trace.size())
         .forEach(i -> counts.merge(trace.word(i), 1, (count, _) -> Math.min(count + 1, 3)));

@@ -39,7 +39,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record SideRuns(Side side, Machine machine, TestPlanner planner, boolean cpp) {
   private static final long MAX_INSTRUCTIONS = 400_000;
-  private static final long SHORT_MILLIS = 50;
+  static final long SHORT_MILLIS = 50;
   private static final UnknownBytes ALL_KNOWN = new UnknownBytes(new BitSet(), Map.of(), Map.of());
 
   /** An optimised or refactored version may do without these, and still counts as the same. */
@@ -134,7 +134,7 @@ record SideRuns(Side side, Machine machine, TestPlanner planner, boolean cpp) {
   }
 
   /** Where the machine stops, the sanitizers look for faults. */
-  private Optional<Behaviour> sanitized(InputVector inputs, NativeRun run) {
+  Optional<Behaviour> sanitized(InputVector inputs, NativeRun run) {
     return side.runner
         .runSanitized(inputs, 0, UnitSearches.TEST_TIMEOUT_MILLIS)
         .filter(it -> !it.readsEnvironment())
@@ -164,12 +164,14 @@ record SideRuns(Side side, Machine machine, TestPlanner planner, boolean cpp) {
                           ? Ending.CRASHES
                           : Ending.UNDEFINED,
                       name + " at line " + problem.where().line());
-            });
+            })
+        .map(Behaviour::ofSanitizers);
   }
 
   private static Optional<Behaviour> ended(
       InputVector inputs, NativeRun run, Ending ending, String text) {
-    return Optional.of(new Behaviour(inputs, run, ALL_KNOWN, ending, text, Map.of(), List.of()));
+    return Optional.of(
+        new Behaviour(inputs, run, ALL_KNOWN, ending, text, Map.of(), List.of(), false));
   }
 
   private Optional<Behaviour> returned(
@@ -193,7 +195,8 @@ record SideRuns(Side side, Machine machine, TestPlanner planner, boolean cpp) {
             thrown.isPresent() ? Ending.THROWS : Ending.RETURNS,
             thrown.orElse("a normal return"),
             facts,
-            commands));
+            commands,
+            false));
   }
 
   /** No scenario can give such a member the value that corresponds to the other version's state. */

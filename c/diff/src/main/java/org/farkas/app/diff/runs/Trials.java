@@ -9,16 +9,19 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.app.delivery.Masks;
 import org.farkas.app.diff.runs.Behaviour.Mismatch;
 import org.farkas.app.search.UnitSearches;
 import org.farkas.base.Budget;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.model.RunEnd;
 import org.farkas.report.DiffReport.Difference;
 import org.farkas.report.DiffReport.Kind;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.Stop;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioText;
@@ -94,13 +97,16 @@ record Trials(Side before, Side after, DifferenceSearch.Change change, Budget wh
                 before
                     .inputs(scenario)
                     .flatMap(it -> before.runs.run(it, patient))
-                    .filter(was -> was.ending() != Behaviour.Ending.UNDEFINED && isComparable(was))
+                    .filter(
+                        was ->
+                            was.ending() != Behaviour.Ending.UNDEFINED && isComparable(was.run()))
                     .flatMap(
                         was ->
                             after
                                 .runs
                                 .run(current, patient)
-                                .filter(this::isComparable)
+                                .flatMap(now -> judgedLike(was, now))
+                                .filter(it -> isComparable(it.run()))
                                 .map(
                                     now -> {
                                       Map<Kind, Mismatch> all = was.against(now);
@@ -108,11 +114,57 @@ record Trials(Side before, Side after, DifferenceSearch.Change change, Budget wh
                                         order(was, now).ifPresent(it -> all.put(Kind.CALLS, it));
                                       }
                                       return new Trial(origin, inputs, scenario, was, now, all);
-                                    })));
+                                    })))
+        .filter(
+            it ->
+                it.mismatches().isEmpty()
+                    || calls(before, it.was()).equals(calls(after, it.now())));
   }
 
-  private boolean isComparable(Behaviour behaviour) {
-    return behaviour.run().stubCalls().entrySet().stream()
+  /** An entry may build an object that the scenario lacks, or be unable to build one. */
+  private static Optional<List<String>> calls(Side side, Behaviour run) {
+    return Scenario.of(run.inputs(), side.source)
+        .map(
+            scenario ->
+                scenario.operations().stream()
+                    .filter(it -> it.form() != Scenario.Form.ASSIGN)
+                    .map(Scenario.Operation::name)
+                    .toList());
+  }
+
+  /** The machine finds faults that sanitizers miss, and the old version may have them too. */
+  private Optional<Behaviour> judgedLike(Behaviour was, Behaviour now) {
+    return was.bySanitizers()
+            && now.faults()
+            && !now.bySanitizers()
+            && now.ending() != Behaviour.Ending.ENDLESS
+        ? after.runs.sanitized(now.inputs(), now.run())
+        : Optional.of(now);
+  }
+
+  /** The native runs of both versions, if they return and leave the same results and memory. */
+  Optional<List<NativeRun>> agreeing(Scenario scenario) {
+    List<NativeRun> both =
+        Stream.of(before, after)
+            .map(
+                side -> side.inputs(scenario).map(it -> side.runner.run(it, SideRuns.SHORT_MILLIS)))
+            .takeWhile(it -> it.filter(this::returnsPlainly).isPresent())
+            .map(Optional::orElseThrow)
+            .toList();
+    Function<NativeRun, List<Object>> effects =
+        it -> List.of(it.returned(), it.after(), it.variables(), it.stubCalls());
+    return Optional.of(both)
+        .filter(
+            it ->
+                it.size() == 2 && effects.apply(it.getFirst()).equals(effects.apply(it.getLast())));
+  }
+
+  private boolean returnsPlainly(NativeRun run) {
+    return run.end().equals(RunEnd.RETURNED) && run.undefinedOperations() == 0 && isComparable(run);
+  }
+
+  private boolean isComparable(NativeRun run) {
+    return run.stubCalls().entrySet().stream()
         .noneMatch(it -> it.getValue() > 0 && change.unlinked().test(it.getKey()));
   }
 

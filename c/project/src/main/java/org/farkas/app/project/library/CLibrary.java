@@ -60,10 +60,16 @@ final class CLibrary extends OpenLibrary {
   /** Whether the suite can redirect the calls of the library. */
   private final boolean redirects;
 
+  /**
+   * Reads the interface.
+   *
+   * @param refused functions outside the library that no test may reach, unless they allocate
+   */
   CLibrary(
       String unit,
       List<LibraryFile> own,
       List<LibraryOptions.Fixture> given,
+      Set<String> refused,
       ProjectTexts texts,
       LibraryContext context)
       throws IOException {
@@ -75,7 +81,7 @@ final class CLibrary extends OpenLibrary {
     for (LibraryOptions.Fixture each : given) {
       addFixture(each);
     }
-    findExternals();
+    findExternals(refused);
     this.program =
         new LibraryProgram(
             files.stream().map(LibraryFile::compiled).toList(),
@@ -114,7 +120,11 @@ final class CLibrary extends OpenLibrary {
   }
 
   /** A function that the project declares gets a stub, and such a variable is zero. */
-  private void findExternals() throws IOException {
+  private void findExternals(Set<String> refused) throws IOException {
+    refused.forEach(
+        it ->
+            replacements.put(
+                it, Externals.isAllocator(it) ? Externals.replacement(it) : Externals.UNEXPECTED));
     Set<String> known =
         files.stream()
             .flatMap(it -> it.symbols().defined().stream())
@@ -129,7 +139,7 @@ final class CLibrary extends OpenLibrary {
           it ->
               replacements.put(
                   it,
-                  redirects || Externals.isAllocator(it)
+                  (redirects && !refused.contains(it)) || Externals.isAllocator(it)
                       ? Externals.replacement(it)
                       : Externals.UNEXPECTED));
       if (symbols.stream().map(Externals::replacement).anyMatch(Externals.UNEXPECTED::equals)) {
@@ -138,6 +148,7 @@ final class CLibrary extends OpenLibrary {
             .filter(
                 it ->
                     symbols.contains(it.name())
+                        && !refused.contains(it.name())
                         && Externals.replacement(it.name()).equals(Externals.UNEXPECTED)
                         && PlainTypes.of(it.type(), false).isPresent())
             .forEach(missing::add);

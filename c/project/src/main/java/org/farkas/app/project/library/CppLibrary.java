@@ -12,6 +12,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
@@ -74,12 +75,14 @@ final class CppLibrary extends OpenLibrary {
    *
    * @param own the first is a C++ file
    * @param storedFramework that of the committed suite
+   * @param wanted whether tests may make a call
    */
   CppLibrary(
       String unit,
       List<LibraryFile> own,
       List<LibraryOptions.Fixture> fixtures,
       Optional<String> storedFramework,
+      Predicate<CppInterface.Call> wanted,
       ProjectTexts texts,
       LibraryContext context)
       throws IOException {
@@ -108,7 +111,10 @@ final class CppLibrary extends OpenLibrary {
       this.measuredHeaders = readHeaders();
       this.thunks =
           ThunkObject.compile(
-              declared.without(restricted(declared)), examples, headers(), context.newFolder());
+              declared.without(restricted(declared, wanted)),
+              examples,
+              headers(),
+              context.newFolder());
       if (!thunks.lostClasses().isEmpty()) {
         context
             .user()
@@ -180,7 +186,8 @@ final class CppLibrary extends OpenLibrary {
         fixtures.stream().map(LibraryOptions.Fixture::function).collect(Collectors.toSet()));
   }
 
-  private Set<CppInterface.Call> restricted(CppInterface declared) {
+  private Set<CppInterface.Call> restricted(
+      CppInterface declared, Predicate<CppInterface.Call> wanted) {
     Map<String, ModuleSource> definers = new TreeMap<>();
     for (LibraryFile file : own) {
       for (var function : file.measured().map(it -> it.model().functions()).orElse(List.of())) {
@@ -193,7 +200,10 @@ final class CppLibrary extends OpenLibrary {
       }
     }
     return declared.calls().stream()
-        .filter(it -> !isUnrestricted(it.name(), Stream.ofNullable(definers.get(it.name()))))
+        .filter(
+            it ->
+                !wanted.test(it)
+                    || !isUnrestricted(it.name(), Stream.ofNullable(definers.get(it.name()))))
         .collect(Collectors.toSet());
   }
 

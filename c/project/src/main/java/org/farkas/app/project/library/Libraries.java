@@ -1,7 +1,6 @@
 package org.farkas.app.project.library;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.committed.RecordFile;
+import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.app.project.module.LibraryCredit;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
@@ -223,12 +223,16 @@ public final class Libraries {
     List<String> names =
         group.stream()
             .flatMap(it -> it.sources().stream())
-            .map(it -> it.file().toString())
+            .map(it -> HeaderHosts.portable(it.file().toString()))
             .toList();
     Optional<StoredLibrary> stored =
         unjudged.stream()
             .filter(it -> it.language() == group.getFirst().language())
-            .filter(it -> !Collections.disjoint(it.header().sources(), names))
+            .filter(
+                it ->
+                    it.header().sources().stream()
+                        .map(HeaderHosts::portable)
+                        .anyMatch(names::contains))
             .findFirst();
     if (stored.isEmpty() && (slots(group) == 0 || !context.options().writesSuites())) {
       return;
@@ -243,12 +247,14 @@ public final class Libraries {
                   context.run(
                       it ->
                           it.getFirst().language() == Language.C
-                              ? new CLibrary(unit, it, fixturesIn(Language.C), texts, context)
+                              ? new CLibrary(
+                                  unit, it, fixturesIn(Language.C), Set.of(), texts, context)
                               : new CppLibrary(
                                   unit,
                                   it,
                                   fixturesIn(Language.CPP),
                                   stored.map(each -> each.build().framework()),
+                                  _ -> true,
                                   texts,
                                   context),
                       group);

@@ -1,10 +1,8 @@
 package org.farkas.app.project.library;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.BitSet;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,24 +11,19 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.farkas.app.committed.RecordFile;
 import org.farkas.app.project.kept.Draft;
-import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.emit.SharedRuntimeStyle;
-import org.farkas.library.api.FakeFunction;
 import org.farkas.library.engine.FaultRun;
-import org.farkas.library.engine.LibrarySearch;
+import org.farkas.library.text.CppStatements;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.TestStatements;
-import org.farkas.library.text.TestTitles;
 import org.farkas.report.TestOutcome;
-import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.language.Language;
+import org.farkas.source.tree.Printer;
 import org.farkas.testcase.scenario.Scenario;
-import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -56,131 +49,35 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
       boolean faults) {}
 
   /**
-   * What to compare.
+   * What to compare. Functions are given by their qualified names.
    *
-   * @param functions public ones that may differ
-   * @param edited the functions that the search aims at
-   * @param alike whether two versions of a function take the same bits
-   * @param committed the output folder with the tests that run first
+   * @param files the sources with changed code, and its callees, from the project's root
+   * @param affected whether a function may differ
+   * @param edited whether the search aims at a function
+   * @param alike whether two versions of a C function take the same bits
+   * @param committed the tests that run first
+   * @param millis for the search of one library
    */
   public record Request(
-      Set<String> functions,
-      Set<String> edited,
+      Set<Path> files,
+      Predicate<String> affected,
+      Predicate<String> edited,
       BiPredicate<FunctionInfo, FunctionInfo> alike,
-      Path committed,
+      List<Scenario> committed,
       long millis) {}
 
-  /** Compares the first library that has one of the functions; empty if nothing differs. */
-  public static Optional<LibraryComparison> of(
-      LibraryContext before, LibraryContext after, Request request) {
+  /** One for each library in a language that has a requested file, and that differs. */
+  public static List<LibraryComparison> of(
+      LibraryContext before, LibraryContext after, Language language, Request request) {
     return before.run(
         _ -> {
-          ProjectTexts texts = new ProjectTexts(after);
-          Optional<CLibrary> old = open(before, texts, request.functions, 0);
-          if (old.isEmpty()) {
-            return Optional.empty();
+          List<LibraryComparison> all = new ArrayList<>();
+          for (LibraryVersions each : LibraryVersions.open(before, after, language, request)) {
+            compare(each.old(), each.current(), each.search(request)).ifPresent(all::add);
           }
-          LibrarySeeds seeds = new LibrarySeeds(old.get(), texts);
-          Optional<CLibrary> current = open(after, texts, request.functions, seeds.slots());
-          return current.filter(it -> hasSurroundingsOf(old.get(), it)).isEmpty()
-              ? Optional.empty()
-              : compare(
-                  old.get(),
-                  current.orElseThrow(),
-                  search(old.get(), current.orElseThrow(), texts, request));
+          return all;
         },
         request);
-  }
-
-  /** Other stubs or prototypes would invent a difference. */
-  private static boolean hasSurroundingsOf(CLibrary old, CLibrary current) {
-    Function<CLibrary, List<FakeFunction>> stubs =
-        it -> it.api().fakes().stream().filter(FakeFunction::isStub).toList();
-    return old.replacements.equals(current.replacements)
-        && stubs.apply(old).equals(stubs.apply(current))
-        && old.exposed.prototypes().lines().allMatch(current.exposed.prototypes()::contains);
-  }
-
-  private static Optional<CLibrary> open(
-      LibraryContext context, ProjectTexts texts, Set<String> functions, int firstSlot)
-      throws IOException {
-    List<ModuleSource> sources = context.candidates(Language.C);
-    if (context.isForThisMachine(sources)) {
-      for (List<LibraryFile> group :
-          LibraryGroups.of(
-                  LibraryFile.of(sources, firstSlot, context, Optional.empty()),
-                  context.sources().targets())
-              .values()) {
-        if (group.stream()
-            .anyMatch(it -> !Collections.disjoint(it.symbols().defined(), functions))) {
-          Files.createDirectories(context.tests());
-          return Optional.of(new CLibrary("library_calls", group, List.of(), texts, context));
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  /**
-   * Both versions run in one program if the old headers fit the new code. Otherwise the result is
-   * the old version's tests, apart from those with a failure whose number may mean another one now.
-   */
-  private static SequencedMap<String, LibraryTest> search(
-      CLibrary old, CLibrary current, ProjectTexts texts, Request request) throws IOException {
-    LibrarySeeds seeds = new LibrarySeeds(old, texts);
-    Stream<Scenario> committed =
-        RecordFile.in(request.committed).entrySet().stream()
-            .filter(it -> it.getKey().contains("_library"))
-            .flatMap(it -> LibraryRecord.scenarios(it.getValue()));
-    LibrarySearch.Request search =
-        seeds.request(
-            seeds.slotsOf(_ -> true),
-            new BitSet(),
-            request.functions::contains,
-            committed,
-            request.millis);
-    boolean together =
-        old.exposed.functions().stream()
-            .allMatch(
-                was ->
-                    current.exposed.functions().stream()
-                        .allMatch(
-                            now -> !now.name().equals(was.name()) || request.alike.test(was, now)));
-    if (together) {
-      LibrarySeeds others = new LibrarySeeds(current, texts);
-      BitSet changed = seeds.slotsOf(request.edited::contains);
-      changed.or(others.slotsOf(request.edited::contains));
-      old.program().addVersion(current.program());
-      search = search.comparing(Math.max(seeds.slots(), others.slots()), changed);
-    }
-    Path engine = old.engine();
-    List<LibraryTest> found =
-        LibrarySearch.run(engine, old.api(), search).tests().stream()
-            .filter(it -> !Collections.disjoint(called(it), request.functions))
-            .filter(it -> together || namesEnumerators(it, old))
-            .filter(it -> called(it).stream().noneMatch(name -> name.startsWith("farkas_fail_")))
-            .toList();
-    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
-    TestTitles.of(found, _ -> false).forEach(it -> tests.put(it, found.get(tests.size())));
-    return tests;
-  }
-
-  /** Where constants have moved, a bare number does not mean the same in both versions. */
-  private static boolean namesEnumerators(LibraryTest test, CLibrary library) {
-    return test.scenario().operations().stream()
-        .allMatch(
-            step ->
-                library.api().operation(step).stream()
-                    .flatMap(it -> it.parameters().stream())
-                    .filter(it -> it.declared() instanceof CType.Enumeration)
-                    .noneMatch(
-                        it ->
-                            step.arguments().get(it.name()) instanceof ScenarioValue.Scalar value
-                                && value.text().matches("-?\\d+")));
-  }
-
-  private static List<String> called(LibraryTest test) {
-    return test.scenario().operations().stream().map(Scenario.Operation::name).distinct().toList();
   }
 
   private static Draft withHeader(Draft suite) {
@@ -195,7 +92,9 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
 
   /** Only the printed tests count: they pass on the old version, and fail or fault on the new. */
   private static Optional<LibraryComparison> compare(
-      CLibrary old, CLibrary current, SequencedMap<String, LibraryTest> tests) throws IOException {
+      OpenLibrary old, OpenLibrary current, SequencedMap<String, LibraryTest> tests)
+      throws IOException {
+    tests.keySet().retainAll(fitting(tests, current).keySet());
     if (tests.isEmpty()) {
       return Optional.empty();
     }
@@ -203,8 +102,7 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
     Set<String> passed = new LibraryTrial(old, printed).run(printed).slots().keySet();
     Draft suite = withHeader(current.print(new LinkedHashMap<>())).with(printed.text());
     Map<String, Failure> failures = new LinkedHashMap<>();
-    FaultRun.of(
-            current.buildChecked(current.printCalls(new LinkedHashMap<>(fitting(tests, current)))))
+    FaultRun.of(current.buildChecked(current.printCalls(fitting(tests, current))))
         .forEach(
             (finding, run) -> {
               String name = finding.replaceFirst("^finding_", "");
@@ -221,8 +119,13 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
                               true))
                   .ifPresent(it -> failures.put("test_" + name, it));
             });
+    Draft linked =
+        new Draft(
+            suite.text(),
+            suite.build().withObjects(current.plainObjects(suite), false),
+            suite.others());
     for (TestOutcome outcome :
-        suite.run(current.context.layout(), current.context.whole(), _ -> false).failures()) {
+        linked.run(current.context.layout(), current.context.whole(), _ -> false).failures()) {
       String name = suite.text().titled(outcome.title()).orElse("");
       LibraryTest test = tests.get(name.replaceFirst("^test_", ""));
       if (test != null
@@ -241,23 +144,32 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
                 suite.with(suite.text().without(others)), List.copyOf(failures.values())));
   }
 
-  /** The tests whose calls the new version has, with the same parameters. */
-  private static Map<String, LibraryTest> fitting(
-      Map<String, LibraryTest> tests, CLibrary current) {
-    Map<String, LibraryTest> kept = new LinkedHashMap<>(tests);
+  /** Without their checks, the tests whose calls the new version has, with the same parameters. */
+  private static SequencedMap<String, LibraryTest> fitting(
+      Map<String, LibraryTest> tests, OpenLibrary current) {
+    SequencedMap<String, LibraryTest> kept = new LinkedHashMap<>(tests);
     kept.values()
         .removeIf(
             it -> !it.scenario().operations().stream().allMatch(new LibraryFaults(current)::fits));
+    kept.replaceAll((_, it) -> LibraryTest.unchecked(it.scenario()));
     return kept;
   }
 
   private static Failure failure(
-      CLibrary old, LibraryTest test, TestOutcome.Difference difference, boolean faults) {
-    String calls = TestStatements.of(old.api(), LibraryTest.unchecked(test.scenario()), false);
+      OpenLibrary old, LibraryTest test, TestOutcome.Difference difference, boolean faults) {
+    LibraryTest plain = LibraryTest.unchecked(test.scenario());
+    String calls =
+        old.language == Language.C
+            ? TestStatements.of(old.api(), plain, false)
+            : Printer.EXACT.body(CppStatements.of(old.api(), plain));
     return new Failure(
         test.function(),
-        called(test),
-        calls.strip().replaceAll("\\s*\\R\\s*", " ").replaceFirst(";$", ""),
+        LibraryVersions.called(test),
+        calls
+            .strip()
+            .replaceAll("\"\\R\\s*\"|(?<=\\()\\R\\s*", "")
+            .replaceAll("\\s*\\R\\s*", " ")
+            .replaceFirst(";$", ""),
         difference,
         faults);
   }

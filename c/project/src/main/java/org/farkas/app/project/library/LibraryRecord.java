@@ -15,6 +15,7 @@ import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.RecordFile;
 import org.farkas.app.committed.Signature;
 import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.project.kept.CommittedScenarios;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.ContentHash;
@@ -122,17 +123,7 @@ final class LibraryRecord {
   }
 
   Stream<Scenario> scenarios() {
-    return scenarios(before);
-  }
-
-  static Stream<Scenario> scenarios(SuiteRecord record) {
-    return record.sections().stream()
-        .flatMap(
-            it ->
-                it.entries().stream()
-                    .flatMap(
-                        each ->
-                            CompactScenario.read(each.scenario(), it.function().name()).stream()));
+    return before.sections().stream().flatMap(CommittedScenarios::of);
   }
 
   /** A test that the team has deleted is not written again. */
