@@ -108,7 +108,7 @@ public final class VersionOracle {
       String was =
           result.isEmpty()
               ? end(Objects.requireNonNull(test.run().result()), test)
-              : text(result.getFirst().expected());
+              : text(result.getFirst().expected(), test);
       all.put(
           kind,
           failure(
@@ -134,7 +134,7 @@ public final class VersionOracle {
       if (own
           && !(actual instanceof Expected.Missing)
           && !check.expected().accepts(actual)
-          && !text(actual).equals(text(check.expected()))) {
+          && !text(actual, test).equals(text(check.expected(), test))) {
         Kind kind =
             switch (check.moment()) {
               case OUTPUT -> Kind.OUTPUT;
@@ -149,10 +149,7 @@ public final class VersionOracle {
                 ? "the output"
                 : kind == Kind.EXCEPTION
                     ? "the message"
-                    : check.step() == last
-                        ? ""
-                        : new SequenceText(test.sequence(), test.regular())
-                            .name(test.sequence().steps().get(check.step()));
+                    : check.step() == last ? "" : name(test, check.step());
         all.computeIfAbsent(
             kind,
             _ ->
@@ -160,8 +157,8 @@ public final class VersionOracle {
                     test.with(test.sequence(), List.of(check)),
                     kind,
                     what,
-                    text(check.expected()),
-                    text(actual),
+                    text(check.expected(), test),
+                    text(actual, test),
                     now));
       }
     }
@@ -201,16 +198,22 @@ public final class VersionOracle {
     }
     return run.results().size() < test.regular() || test.last().operation().result() == void.class
         ? "a normal return"
-        : text(Expected.of(run.results().get(test.regular() - 1), test.regular()));
+        : text(Expected.of(run.results().get(test.regular() - 1), test.regular()), test);
   }
 
-  private static String text(Expected value) {
+  private static String name(TestCase test, int step) {
+    return new SequenceText(test.sequence(), test.regular())
+        .name(test.sequence().steps().get(step));
+  }
+
+  private static String text(Expected value, TestCase test) {
     return switch (value) {
       case Expected.Literal it -> JavaLiterals.of(it.value());
       case Expected.Constant it -> it.name();
-      case Expected.Same it -> "the object of step " + (it.step() + 1);
+      case Expected.Same it -> "the same object as " + name(test, it.step());
       case Expected.Text it -> it.text();
-      case Expected.Parts it -> it.parts().stream().map(VersionOracle::text).toList().toString();
+      case Expected.Parts it ->
+          it.parts().stream().map(part -> text(part, test)).toList().toString();
       case Expected.Size it -> "of size " + it.size();
       case Expected.Present _ -> "an object";
       case Expected.Missing _ -> "unknown";

@@ -95,7 +95,7 @@ final class DiffVerdicts {
     }
   }
 
-  /** Takes the examples of an instance, or of the nearest caller that reaches no other edit. */
+  /** Takes the examples of an instance, or of a caller that reaches no other edit. */
   void throughCallers(Pair pair) {
     Stream<Pair> instances =
         pairs.stream().filter(it -> it.after().template().equals(Optional.of(pair.after().name())));
@@ -111,9 +111,16 @@ final class DiffVerdicts {
                     it.place().name(),
                     hasOtherCause(it, pair),
                     verdict(it).differences()))
-        .min(Comparator.comparing(Compared::verdict))
+        .min(
+            Comparator.comparing(Compared::verdict)
+                .thenComparing(it -> !it.hasNewFault())
+                .thenComparingInt(DiffVerdicts::exampleLength))
         .filter(it -> !pair.callable() || it.verdict() == Verdict.DIFFERENT)
         .ifPresent(it -> put(pair, it));
+  }
+
+  private static int exampleLength(Compared row) {
+    return row.differences().stream().mapToInt(it -> it.input().length()).findFirst().orElse(0);
   }
 
   private boolean hasOtherCause(Pair caller, Pair callee) {

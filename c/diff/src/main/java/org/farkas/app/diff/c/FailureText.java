@@ -46,11 +46,13 @@ final class FailureText {
   /** A call that the input shows once needs only its name, and the last one not even that. */
   private static String shortened(String what, String input) {
     String start = what.replaceFirst("\\(.+\\)$", "(");
-    if (input.equals(what) || input.endsWith("; " + what)) {
+    // A check shows a long text as several literals, and the input as one.
+    String call = input.contains(what) ? what : what.replace("\" \"", "");
+    if (input.equals(call) || input.endsWith("; " + call)) {
       return "";
     }
     return start.endsWith("(")
-            && input.contains(what)
+            && input.contains(call)
             && input.indexOf(start) == input.lastIndexOf(start)
         ? start + "...)"
         : what;
