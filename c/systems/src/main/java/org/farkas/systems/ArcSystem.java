@@ -37,6 +37,12 @@ public final class ArcSystem {
     return assemble("refine-without-coarsening", RefineSearch::withoutCoarsening);
   }
 
+  /** For comparison: one of its strategies with refinement as its only prover, as in the paper. */
+  public static Strategy withoutInvariants(Strategy strategy) {
+    return new Strategy(
+        strategy.name(), List.of(strategy.searches().getFirst()), strategy.random());
+  }
+
   /** As in the paper, it begins with a single run. Random inputs help only when it stalls. */
   private static Strategy assemble(String name, Search.Factory refinement) {
     return new Strategy(

@@ -49,7 +49,7 @@ public final class StrategyArguments {
             .toList();
     for (Strategy each : known) {
       if (each.name().equals(name)) {
-        Strategy chosen = Strategies.withCoarsening(each, settings.get(Options.COARSENING));
+        Strategy chosen = withParts(each, settings);
         return settings.system().isPresent() && name.equals(ArcSystem.NAME)
             ? ArcSystem.published(chosen)
             : chosen;
@@ -64,6 +64,24 @@ public final class StrategyArguments {
         "use one of "
             + known.stream().map(Strategy::name).collect(Collectors.joining(", "))
             + "; see farkas help strategies");
+  }
+
+  private static Strategy withParts(Strategy strategy, Settings settings) {
+    Strategy chosen =
+        isOff(Options.COARSENING, strategy, settings) ? ArcSystem.withoutCoarsening() : strategy;
+    return isOff(Options.INVARIANTS, strategy, settings)
+        ? ArcSystem.withoutInvariants(chosen)
+        : chosen;
+  }
+
+  private static boolean isOff(Option<String> part, Strategy strategy, Settings settings) {
+    String value = settings.get(part);
+    if (!value.equals("on") && !(value.equals("off") && strategy.name().equals(ArcSystem.NAME))) {
+      throw bad(
+          "%s %s cannot be used with --strategy %s".formatted(part, value, strategy.name()),
+          "use on; off needs --strategy " + ArcSystem.NAME);
+    }
+    return value.equals("off");
   }
 
   private static Strategy evolution(Settings settings) {

@@ -14,16 +14,22 @@ public enum FitnessFunction {
   APPROACH_LEVEL("al"),
   /** f_SE: the sum of all distances, executed or not (Baars et al., 2011). */
   SYMBOLICALLY_ENHANCED("se"),
-  /** f_SEL: the same, weighted by the branches' levels. */
+  /** A royal road without a bonus: f_SE with distances that are scaled as in f_RR. */
+  SYMBOLIC_SCALED("se-scaled"),
+  /** f_SEL: f_SE, weighted by the branches' levels. */
   SYMBOLIC_WITH_LEVELS("sel"),
   /** f_DC: the same, weighted by their difficulty coefficients. */
   DIFFICULTY_COEFFICIENT("dc"),
   /** f_DL as printed: each failing branch adds its difficulty level. */
   DIFFICULTY_LEVEL("dl"),
+  /** A royal road: f_DL with the number of branches in place of each level. */
+  FLAT_LEVEL("dl-flat"),
   /** f_DL with levels so far apart that a harder branch outweighs all easier ones. */
   LEXICOGRAPHIC("dl-lexicographic"),
   /** f_RR: difficulty levels, and distances that are scaled before they are normalised. */
-  ROYAL_ROAD("rr");
+  ROYAL_ROAD("rr"),
+  /** f_RR with the number of branches in place of each level. */
+  FLAT_ROYAL_ROAD("rr-flat");
 
   /** Higher ranks share one level, so that the sum of the levels stays finite. */
   private static final int MAX_DOUBLINGS = 900;
@@ -49,13 +55,17 @@ public enum FitnessFunction {
         return 0;
       }
       double near = normalised(distances[i]);
+      double scaled = normalised(distances[i] * difficulty[i]);
       return switch (this) {
         case APPROACH_LEVEL -> isFirstFailing(distances, i) ? count - i + near : 0;
         case SYMBOLICALLY_ENHANCED -> near;
         case SYMBOLIC_WITH_LEVELS -> (count - i) * near;
         case DIFFICULTY_COEFFICIENT -> difficulty[i] * near;
         case DIFFICULTY_LEVEL, LEXICOGRAPHIC -> levels[i] + near;
-        case ROYAL_ROAD -> levels[i] + normalised(distances[i] * difficulty[i]);
+        case FLAT_LEVEL -> count + near;
+        case SYMBOLIC_SCALED -> scaled;
+        case ROYAL_ROAD -> levels[i] + scaled;
+        case FLAT_ROYAL_ROAD -> count + scaled;
       };
     };
   }

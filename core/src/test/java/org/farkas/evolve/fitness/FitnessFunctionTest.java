@@ -41,7 +41,10 @@ class FitnessFunctionTest {
     "SYMBOLIC_WITH_LEVELS, 4.9045, 2.8615",
     "DIFFICULTY_LEVEL, 8.9578, 13.9069",
     "LEXICOGRAPHIC, 11.9578, 23.9069",
-    "ROYAL_ROAD, 8.9995, 13.9991"
+    "ROYAL_ROAD, 8.9995, 13.9991",
+    "SYMBOLIC_SCALED, 1.9995, 1.9991",
+    "FLAT_LEVEL, 7.9578, 7.9069",
+    "FLAT_ROYAL_ROAD, 7.9995, 7.9991"
   })
   void twoCandidatesHaveTheirWorkedFitness(FitnessFunction function, double first, double second) {
     BranchFitness fitness = function.of(NEST);

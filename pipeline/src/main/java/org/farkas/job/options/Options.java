@@ -417,6 +417,9 @@ public final class Options {
   public static final Option<String> COARSENING =
       text("coarsening", "on|off", TUNING, C, NOT_CPP, new Default("on"))
           .help("For refine: undo a refinement after its target is decided (default: on).");
+  public static final Option<String> INVARIANTS =
+      text("invariants", "on|off", TUNING, C, NOT_CPP, new Default("on"))
+          .help("For refine: a prover for invariants joins after a second (default: on).");
   public static final Option<Integer> TOP_PATHS =
       number("top-paths", "K", TUNING, C)
           .help(
@@ -465,7 +468,9 @@ public final class Options {
           .help("For evolve: give each target one search of N evaluations.");
   public static final Option<String> FITNESS =
       text("fitness", "NAME", TUNING)
-          .help("For evolve: al, se, sel, dc, dl, dl-lexicographic or rr.");
+          .help(
+              "For evolve: al, se, se-scaled, sel, dc, dl, dl-flat, dl-lexicographic, rr or"
+                  + " rr-flat.");
   public static final Option<String> HYBRID =
       text("hybrid", "PARTS", TUNING)
           .help(

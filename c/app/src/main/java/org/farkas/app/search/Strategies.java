@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
-import org.farkas.base.DiagnosticException;
 import org.farkas.certificate.Certificate;
 import org.farkas.ir.Module;
 import org.farkas.search.portfolio.Strategy;
@@ -169,25 +168,6 @@ public final class Strategies {
   /** One of {@link #plain}. */
   public static Strategy named(String name) {
     return plain().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
-  }
-
-  /**
-   * A strategy with or without coarsening.
-   *
-   * @param coarsening {@code on} or {@code off}
-   */
-  public static Strategy withCoarsening(Strategy strategy, String coarsening) {
-    if (coarsening.equals("on")) {
-      return strategy;
-    }
-    if (!coarsening.equals("off") || !strategy.name().equals(ArcSystem.NAME)) {
-      throw DiagnosticException.user(
-          "bad-option",
-          "--coarsening %s cannot be used with --strategy %s"
-              .formatted(coarsening, strategy.name()),
-          "use on; off needs --strategy " + ArcSystem.NAME);
-    }
-    return ArcSystem.withoutCoarsening();
   }
 
   /** The user's choice, unless paths are to be counted: only the exploration does that. */

@@ -238,7 +238,10 @@ final class FrontierTests {
       List<PathConstraint> path, Assignment inputs, Term condition, long millis) {
     List<Term> asked = PathConstraint.terms(path);
     asked.add(condition);
-    return solver.check(new Query(asked, Optional.of(inputs), task.budget().work(millis)));
+    Answer answer = solver.check(new Query(asked, Optional.of(inputs), task.budget().work(millis)));
+    return answer instanceof Answer.Sat(Assignment found)
+        ? new Answer.Sat(SmallInputs.of(found, inputs, asked))
+        : answer;
   }
 
   /**
