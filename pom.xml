@@ -236,6 +236,13 @@
       </modules>
     </profile>
     <profile>
+      <!-- Off by default, because users of Farkas do not need it. -->
+      <id>benchmarks</id>
+      <modules>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- Off in the launcher's build, which then downloads nothing that only tests need. -->
       <id>tests</id>
       <activation>

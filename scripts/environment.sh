@@ -230,6 +230,26 @@ package_spark() {
   printf '%s\n' "$sources" >"$spark_home/farkas-spark.stamp"
 }
 
+benchmark_classes=$root/benchmarks/target/classes
+
+# The benchmarks call the product's classes, so its stamp is one of their sources.
+benchmarks_fingerprint() {
+  fingerprint_of benchmarks/pom.xml benchmarks/src cli/target/farkas.stamp
+}
+
+benchmarks_up_to_date() {
+  [ "$(benchmarks_fingerprint)" = "$(cat "$benchmark_classes.stamp" 2>/dev/null)" ]
+}
+
+# compile_benchmarks ARGUMENT...: the product must be built.
+compile_benchmarks() {
+  local sources
+  rm -rf "${benchmark_classes%/*}" && sources=$(benchmarks_fingerprint) || return 5
+  compiling_maven -Pbenchmarks -pl benchmarks -am -Dmaven.test.skip=true -Dmaven.main.skip \
+    -Dmaven.resources.skip "$@" compile || return
+  printf '%s\n' "$sources" >"$benchmark_classes.stamp"
+}
+
 # start_cache_present: whether there is a cache, or an empty file in its place, for the jar as it is.
 start_cache_present() {
   [ -e "$start_cache" ] && ! [ "$jar" -nt "$start_cache" ]

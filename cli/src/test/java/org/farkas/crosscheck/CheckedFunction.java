@@ -22,7 +22,7 @@ record CheckedFunction(
   /** The examples and the benchmark subjects. */
   static List<CheckedFunction> shipped(Path root) throws IOException {
     List<CheckedFunction> all = new ArrayList<>();
-    for (String parent : List.of("examples", "benchmarks/subjects")) {
+    for (String parent : List.of("examples", "benchmarks/data/subjects")) {
       try (Stream<Path> children = Files.list(root.resolve(parent))) {
         for (Path folder : children.sorted().toList()) {
           if (Files.exists(folder.resolve("expected.json"))) {

@@ -43,7 +43,7 @@ class CppRuntimeTest extends CppFixture {
       """;
 
   private static String subject(String name) throws IOException {
-    return Files.readString(Path.of("../benchmarks/classes", name + ".cpp"));
+    return Files.readString(Path.of("../benchmarks/data/classes", name + ".cpp"));
   }
 
   @Test

@@ -39,7 +39,7 @@ class UnconstrainedEdgesCriterionTest extends CommandLineFixture {
 
   @Test
   void wordCountHasFiveOfTwentyThreeEdges() throws IOException {
-    SourceModel source = load(Files.readString(Path.of("../benchmarks/edges/wc.c")));
+    SourceModel source = load(Files.readString(Path.of("../benchmarks/data/edges/wc.c")));
     assertThat(source.edges().of("wc").edges()).isEqualTo(23);
     assertThat(targets(source, "wc"))
         .containsExactly(
@@ -85,7 +85,7 @@ class UnconstrainedEdgesCriterionTest extends CommandLineFixture {
   @Test
   @InTier(Tier.ALL)
   void resultsCanBeCertifiedAndReplayed() throws IOException {
-    String text = Files.readString(Path.of("../benchmarks/edges/trityp.c"));
+    String text = Files.readString(Path.of("../benchmarks/data/edges/trityp.c"));
     assertThat(generate(text, "--function", "trityp", "--criterion", "unconstrained-edges"))
         .as(said())
         .isZero();

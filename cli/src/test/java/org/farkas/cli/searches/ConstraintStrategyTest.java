@@ -70,7 +70,7 @@ class ConstraintStrategyTest extends CommandLineFixture {
   }
 
   private static String subject(String name) throws IOException {
-    return Files.readString(Path.of("../benchmarks/paths/" + name + ".c"));
+    return Files.readString(Path.of("../benchmarks/data/paths/" + name + ".c"));
   }
 
   @Test

@@ -51,7 +51,8 @@ class TreeStrategyTest extends CommandLineFixture {
   @Test
   void wordCountNeedsOneRepeatAndItsProgramsAreExported() throws IOException {
     String text =
-        Files.readString(Path.of("../benchmarks/edges/wc.c")).replace("void wc(", "void unit(");
+        Files.readString(Path.of("../benchmarks/data/edges/wc.c"))
+            .replace("void wc(", "void unit(");
     Path programs = folder.resolve("programs");
     assertThat(notCovered(trees(text, "--export-lp", programs.toString()))).isEmpty();
     List<String> index = Files.readAllLines(programs.resolve("unit/trees.csv"));
@@ -81,7 +82,7 @@ class TreeStrategyTest extends CommandLineFixture {
   @InTier(Tier.ALL)
   void wordCountIsTestedFromMain() throws IOException {
     String text =
-        Files.readString(Path.of("../benchmarks/edges/wc.c")).replace("void wc(", "int main(");
+        Files.readString(Path.of("../benchmarks/data/edges/wc.c")).replace("void wc(", "int main(");
     assertThat(generate(text, "--function=main", "--strategy=tao")).as(said()).isZero();
     assertThat(result("main").at("/targets/covered").asInt()).isEqualTo(5);
   }

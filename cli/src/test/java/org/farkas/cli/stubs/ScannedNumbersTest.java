@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What {@code scanf} converts is one input for every strategy. */
 class ScannedNumbersTest extends CommandLineFixture {
   private void findGrade(String strategy) throws IOException {
-    String text = Files.readString(Path.of("../benchmarks/tiwari/scanned.c"));
+    String text = Files.readString(Path.of("../benchmarks/data/tiwari/scanned.c"));
     assertThat(generate(text, "--function=findGrade", "--criterion=condition", strategy))
         .as(said())
         .isZero();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The programs of {@code benchmarks/paths}, as far as they take little time. */
+/** The programs of {@code benchmarks/data/paths}, as far as they take little time. */
 class KnownPathCountsTest {
   @TempDir Path scratch;
 
@@ -37,7 +37,7 @@ class KnownPathCountsTest {
     if (precondition != null) {
       names += "#define %s meant /* int meant( */\n".formatted(precondition);
     }
-    String text = names + Files.readString(Path.of("../../benchmarks/paths/" + file + ".c"));
+    String text = names + Files.readString(Path.of("../../benchmarks/data/paths/" + file + ".c"));
     EnumeratedUnit unit =
         EnumeratedUnit.of(
             scratch, text, criterion, Aliases.LATE, AllPathsOptions.Sharing.FORBIDDEN);

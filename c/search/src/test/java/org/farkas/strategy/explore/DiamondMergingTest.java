@@ -95,7 +95,7 @@ class DiamondMergingTest {
   @Test
   @InTier(Tier.ALL)
   void everyBenchmarkStaysWellFormedWhicheverConditionIsObserved() throws Exception {
-    Path subjects = Path.of("../..", "benchmarks", "subjects");
+    Path subjects = Path.of("../..", "benchmarks", "data", "subjects");
     List<Path> files;
     try (Stream<Path> all = Files.walk(subjects)) {
       files = all.filter(file -> file.toString().endsWith(".c")).sorted().toList();

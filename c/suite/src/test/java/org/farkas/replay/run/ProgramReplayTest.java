@@ -241,7 +241,7 @@ class ProgramReplayTest {
     try (Stream<Path> files =
         Stream.concat(
             Files.walk(checkout.resolve("examples")),
-            Files.walk(checkout.resolve("benchmarks/subjects")))) {
+            Files.walk(checkout.resolve("benchmarks/data/subjects")))) {
       return files.filter(file -> file.toString().endsWith(".c")).sorted().toList().stream();
     }
   }

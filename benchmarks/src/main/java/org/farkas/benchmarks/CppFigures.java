@@ -1,0 +1,188 @@
+package org.farkas.benchmarks;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.farkas.report.json.ResultReader;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks the verdicts of C++ programs. Run through {@code benchmarks/cpp}. */
+@NullMarked
+public final class CppFigures {
+  private static final double LIMIT_SECONDS = 30;
+
+  private final Path root;
+  private final Path scratch;
+  private final StringBuilder text = new StringBuilder();
+  private final List<String> only;
+  private final int hierarchies;
+  private final int states;
+  private boolean missed;
+
+  private record Generation(Path folder, JsonNode result, double seconds) {
+    int targets(String kind) {
+      return result.required("targets").required(kind).asInt();
+    }
+
+    /** The targets with a verdict, as expected.json names them. */
+    Set<String> named(String verdict) {
+      Set<String> names = new TreeSet<>();
+      for (JsonNode item : result.required("items")) {
+        if (item.required("verdict").asText().equals(verdict)) {
+          names.add(item.required("text").asText() + " " + item.required("outcome").asText());
+        }
+      }
+      return names;
+    }
+  }
+
+  private CppFigures(Arguments given) throws IOException {
+    root = Arguments.ROOT;
+    only = given.list("--only");
+    hierarchies = given.number("--hierarchies", 20);
+    states = given.number("--states", 5);
+    scratch = Files.createTempDirectory("farkas-cpp");
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    Locale.setDefault(Locale.ROOT);
+    CppFigures figures =
+        new CppFigures(
+            new Arguments("cpp --only=SUBJECT,... --hierarchies=N --states=N", arguments));
+    figures.run();
+    System.exit(figures.missed ? 1 : 0);
+  }
+
+  private void run() throws Exception {
+    JsonNode expected =
+        new ObjectMapper().readTree(root.resolve("benchmarks/data/classes/expected.json").toFile());
+    text.append(
+        "By `benchmarks/cpp` on %s, %d processors (%s).%n"
+            .formatted(
+                LocalDate.now(ZoneOffset.UTC),
+                Runtime.getRuntime().availableProcessors(),
+                System.getProperty("os.arch")));
+    table("The five programs of Lapierre (1998):", expected.required("thesis"), true);
+    table("The twelve own subjects:", expected.required("own"), false);
+    differential();
+    verdicts();
+    System.out.println(text);
+  }
+
+  private void table(String title, JsonNode subjects, boolean trees) throws Exception {
+    text.append("\n").append(title).append("\n\n");
+    Results.header(
+        text,
+        "subject | targets | covered | infeasible | open | as expected | certificates | seconds"
+            + (trees ? " | covered by `trees`" : ""));
+    for (JsonNode subject : subjects) {
+      String name = subject.required("file").asText().replace(".cpp", "");
+      if (only.isEmpty() || only.contains(name)) {
+        Results.row(text, measure(name, subject, trees).toArray());
+      }
+    }
+  }
+
+  private List<Object> measure(String name, JsonNode subject, boolean trees) throws Exception {
+    Generation run = generate(subject, "portfolio");
+    Set<String> infeasible = new TreeSet<>();
+    subject.required("infeasible").forEach(each -> infeasible.add(each.asText()));
+    boolean right = run.targets("open") == 0 && run.named("infeasible").equals(infeasible);
+    boolean proofs = run.targets("infeasible") > 0;
+    boolean certified = !proofs || farkas(List.of("certify", run.folder().toString())).exit() == 0;
+    missed |= !right || !certified || run.seconds() > LIMIT_SECONDS;
+    List<Object> cells = new ArrayList<>(List.of(name));
+    Stream.of("total", "covered", "infeasible", "open").map(run::targets).forEach(cells::add);
+    cells.add(right ? "yes" : "no");
+    cells.add(!proofs ? "-" : certified ? "confirmed" : "not confirmed");
+    cells.add(run.seconds());
+    if (trees) {
+      int covered = generate(subject, "trees").targets("covered");
+      missed |= covered != run.targets("total") - infeasible.size();
+      cells.add(covered);
+    }
+    return cells;
+  }
+
+  private Generation generate(JsonNode subject, String strategy) throws Exception {
+    Path out = Files.createTempDirectory(scratch, "out");
+    Measured run =
+        farkas(
+            List.of(
+                "generate",
+                root.resolve("benchmarks/data/classes")
+                    .resolve(subject.required("file").asText())
+                    .toString(),
+                "--function=" + subject.required("function").asText(),
+                "--scope=" + subject.path("scope").asText("static"),
+                "--criterion=branch",
+                "--strategy=" + strategy,
+                "--out=" + out));
+    if (run.exit() > 1) {
+      throw new IOException("%s: exit code %d: %s".formatted(subject, run.exit(), run.output()));
+    }
+    try (Stream<Path> files = Files.walk(out)) {
+      Path result = files.filter(each -> each.endsWith("result.json")).findFirst().orElseThrow();
+      return new Generation(out, ResultReader.tree(result), run.seconds());
+    }
+  }
+
+  private Measured farkas(List<String> arguments) throws Exception {
+    return Measured.timed(
+        Stream.concat(Stream.of(root.resolve("farkas").toString()), arguments.stream()).toList(),
+        scratch);
+  }
+
+  private void differential() throws Exception {
+    long differences = count(oracle("c/machine", "CppDifferential", hierarchies), "difference: ");
+    missed |= differences > 0;
+    text.append(
+        "%nThe differential oracle finds %d differences on %d hierarchies.%n"
+            .formatted(differences, hierarchies));
+  }
+
+  private void verdicts() throws Exception {
+    String output = oracle("c/app", "CppVerdictOracle", states);
+    long wrong = count(output, "wrong: ");
+    missed |= wrong > 0;
+    text.append(
+        "Native runs take %d of the %d infeasible branches of %d programs with templates and state.%n"
+            .formatted(wrong, count(output, "infeasible: "), states));
+  }
+
+  private static long count(String output, String start) {
+    return output.lines().filter(each -> each.startsWith(start)).count();
+  }
+
+  /** An oracle is part of the tests; it runs from its source. */
+  private String oracle(String module, String name, int seeds) throws Exception {
+    List<String> command =
+        new ArrayList<>(
+            List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    command.addAll(
+        List.of(
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "--enable-native-access=ALL-UNNAMED",
+            "-Dorg.bytedeco.javacpp.nopointergc=true",
+            "-cp",
+            System.getProperty("java.class.path"),
+            root.resolve(module + "/src/test/java/org/farkas/oracle/" + name + ".java").toString(),
+            Integer.toString(seeds),
+            scratch.toString(),
+            root.resolve("farkas").toString()));
+    Measured run = Measured.timed(command, scratch).decided();
+    System.err.print(run.output());
+    return run.output();
+  }
+}

@@ -1,0 +1,56 @@
+package org.farkas.benchmarks.systems;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The experiments of Sakti (2014, chapters 6 and 7) on synthetic targets. */
+@NullMarked
+record NestRows(Runs runs, int perShape) {
+  void hardness(List<String> functions) throws IOException {
+    Path file = nests(10_000);
+    for (String cooling : List.of("", " --disable=extra-steps,seeding,deep-cooling")) {
+      for (String fitness : functions) {
+        row("cb-ff", file, "--evaluations=100000 --fitness=" + fitness + cooling);
+      }
+    }
+  }
+
+  void genetic() throws IOException {
+    Path file = nests(1 << 30);
+    row("egaf-stdg", file, "--evaluations=30000");
+    row("egaf-stdg", file, "--evaluations=30000 --algorithm=dcs-et");
+  }
+
+  private Path nests(long bound) throws IOException {
+    List<SyntheticTarget> targets = SyntheticTargets.generate(perShape, bound);
+    return Files.write(
+        runs.folder().resolve("nests-%d-%d.c".formatted(perShape, bound)),
+        IntStream.range(0, targets.size())
+            .mapToObj(i -> targets.get(i).source("nest" + i))
+            .toList());
+  }
+
+  private void row(String system, Path file, String options) {
+    List<Runs.Units> all =
+        runs.bySeed(
+            system, List.of(Runs.line(file, "--all --deterministic --minimise=greedy " + options)));
+    double one = 100.0 / all.getFirst().results().size();
+    Runs.row(
+        "% of the nests with `" + options + "`",
+        "%s; with any seed %.1f"
+            .formatted(
+                Runs.spread(all, it -> one * (double) covered(it).count()),
+                one * (double) all.stream().flatMap(NestRows::covered).distinct().count()));
+  }
+
+  private static Stream<String> covered(Runs.Units run) {
+    return run.results().stream()
+        .filter(it -> it.requiredAt("/targets/open").asInt() == 0)
+        .map(it -> it.requiredAt("/unit/function").asText());
+  }
+}
