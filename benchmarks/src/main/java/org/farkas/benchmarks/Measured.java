@@ -48,7 +48,7 @@ public record Measured(int exit, double seconds, long peakKibibytes, String outp
         new String(Files.readAllBytes(log), StandardCharsets.UTF_8));
   }
 
-  private static long proportionalKibibytes(ProcessHandle process) {
+  static long proportionalKibibytes(ProcessHandle process) {
     Map<Long, Long> sizes = new LinkedHashMap<>();
     Stream.concat(Stream.of(process), process.descendants())
         .forEach(one -> sizes.put(one.pid(), proportionalKibibytes(one.pid())));

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.farkas.benchmarks.Arguments;
 import org.farkas.benchmarks.Generated;
@@ -17,7 +19,9 @@ import org.farkas.benchmarks.Results;
  */
 public final class Proofs {
   private static final String VERDICTS = "branches | covered | infeasible | open";
-  private static final int MOST_COPIES_REFINED = 50;
+  private static final String NO_PART = "nothing";
+  private static final Map<String, String> UNFINISHED_IN_THE_PAPER =
+      Map.of("valves_rep100", "599, 0, 1", "valves_nest100", "431, 0, 169");
 
   /**
    * @param paper what is printed of the paper's program of this kind: covered, infeasible, open
@@ -60,6 +64,7 @@ public final class Proofs {
   private final String strategy;
   private final List<Integer> copies;
   private final List<String> only;
+  private final List<String> without;
 
   private Proofs(Arguments given) throws IOException {
     root = Arguments.ROOT;
@@ -68,10 +73,15 @@ public final class Proofs {
     strategy = given.text("--strategy").orElse("portfolio");
     copies = Families.copies(given);
     only = given.list("--only");
+    without =
+        given.among(
+            List.of(NO_PART, "coarsening", "invariants"),
+            given.list("--without", NO_PART, "coarsening"));
   }
 
   public static void main(String[] arguments) throws Exception {
-    String usage = "proofs --budget=TIME --strategy=NAME --copies=K,... --only=NAME,...";
+    String usage =
+        "proofs --budget=TIME --strategy=NAME --copies=K,... --only=NAME,... --without=PART,...";
     new Proofs(new Arguments(usage, arguments)).run();
   }
 
@@ -85,8 +95,10 @@ public final class Proofs {
             .formatted(LocalDate.now(), strategy, budget));
     scans();
     refinements();
-    units("Searches, advisory and week of the year", AS_IN_THE_PAPER);
-    units("Dead code", DEAD_CODE);
+    for (String part : strategy.matches("arc|refine") ? without : List.of(NO_PART)) {
+      units("Searches, advisory and week of the year", AS_IN_THE_PAPER, part);
+      units("Dead code", DEAD_CODE, part);
+    }
     System.out.println(text);
   }
 
@@ -98,7 +110,7 @@ public final class Proofs {
     text.append("\n### k loops with a dead check each\n\n");
     Results.header(
         text, "program | " + VERDICTS + " | paper | bounds assumed | certify | seconds | MiB");
-    for (int k : wanted("scan") ? copies : List.<Integer>of()) {
+    for (int k : wanted("scan") && !strategy.equals("arc") ? copies : List.<Integer>of()) {
       Generated run =
           Families.run(
               root, scratch, "scan", k, List.of("--budget", budget, "--strategy", strategy));
@@ -115,50 +127,45 @@ public final class Proofs {
 
   private static String paper(String family, int k) {
     return Families.COPIES.contains(k)
-        ? "%d, %d, 0".formatted(6 * k, family.equals("scan") ? 2 * k : 0)
+        ? UNFINISHED_IN_THE_PAPER.getOrDefault(
+            family + k, "%d, %d, 0".formatted(6 * k, family.equals("scan") ? 2 * k : 0))
         : "-";
   }
 
   private void refinements() throws IOException, InterruptedException {
-    text.append("\n### `refine` alone, with and without coarsening\n\n");
-    Results.header(
-        text,
-        "program | "
-            + VERDICTS
-            + " | paper | seconds | largest model | per copy | without coarsening: open | seconds |"
-            + " largest model | per copy");
+    text.append("\n### Table 1, by `arc` on one processor\n\n");
+    Results.header(text, "program | without | " + VERDICTS + " | paper | seconds | largest model");
     for (String family : Families.NAMES.stream().filter(this::wanted).toList()) {
-      for (int k : copies.stream().filter(each -> each <= MOST_COPIES_REFINED).toList()) {
-        Generated with = refined(family, k, "on");
-        Generated without = refined(family, k, "off");
-        Results.row(
-            text,
-            family + k,
-            with.verdicts(),
-            paper(family, k),
-            with.seconds(),
-            with.largestModel(),
-            with.largestModel() / k,
-            without.targets("open"),
-            without.seconds(),
-            without.largestModel(),
-            without.largestModel() / k);
+      for (int k : copies) {
+        for (String part : without) {
+          Generated run =
+              Families.run(root, scratch, family, k, options(part, "--strategy=arc", "--jobs=1"));
+          Results.row(
+              text,
+              family + k,
+              part,
+              run.verdicts(),
+              paper(family, k),
+              run.seconds(),
+              run.largestModel());
+        }
       }
     }
   }
 
-  private Generated refined(String family, int k, String coarsening)
-      throws IOException, InterruptedException {
-    return Families.run(
-        root,
-        scratch,
-        family,
-        k,
-        List.of("--budget", budget, "--strategy", "refine", "--coarsening", coarsening));
+  private List<String> options(String omitted, String... more) {
+    List<String> options = new ArrayList<>(List.of(more));
+    options.add("--budget=" + budget);
+    if (!omitted.equals(NO_PART)) {
+      options.add("--" + omitted + "=off");
+    }
+    return options;
   }
 
-  private void units(String title, List<Unit> units) throws IOException, InterruptedException {
-    text.append("\n### %s\n\n".formatted(title));
+  private void units(String title, List<Unit> units, String omitted)
+      throws IOException, InterruptedException {
+    text.append(
+        "\n### %s%s\n\n".formatted(title, omitted.equals(NO_PART) ? "" : ", without " + omitted));
     Results.header(
         text, "function | " + VERDICTS + " | paper | bounds assumed | certify | seconds");
     int total = 0;
@@ -170,7 +177,7 @@ public final class Proofs {
               scratch,
               root.resolve("benchmarks/data").resolve(unit.file()),
               unit.function(),
-              List.of("--criterion", "branch", "--budget", budget, "--strategy", strategy));
+              options(omitted, "--criterion=branch", "--strategy=" + strategy));
       total += run.targets("total");
       open += run.targets("open");
       Results.row(

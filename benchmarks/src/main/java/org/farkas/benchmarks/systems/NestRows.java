@@ -11,19 +11,29 @@ import org.jspecify.annotations.NullMarked;
 /** The experiments of Sakti (2014, chapters 6 and 7) on synthetic targets. */
 @NullMarked
 record NestRows(Runs runs, int perShape) {
+  private static final List<String> HARDNESS = List.of("al", "se", "sel", "dc", "dl");
+  private static final List<String> ROYAL_ROADS =
+      List.of("se", "se-scaled", "dl-flat", "rr-flat", "dl", "rr");
+
   void hardness(List<String> functions) throws IOException {
     Path file = nests(10_000);
     for (String cooling : List.of("", " --disable=extra-steps,seeding,deep-cooling")) {
-      for (String fitness : functions) {
+      for (String fitness : functions.isEmpty() ? HARDNESS : functions) {
         row("cb-ff", file, "--evaluations=100000 --fitness=" + fitness + cooling);
       }
     }
   }
 
-  void genetic() throws IOException {
+  void genetic(List<String> functions) throws IOException {
     Path file = nests(1 << 30);
-    row("egaf-stdg", file, "--evaluations=30000");
-    row("egaf-stdg", file, "--evaluations=30000 --algorithm=dcs-et");
+    for (String algorithm : List.of("egaf", "dcs-et")) {
+      for (String fitness : functions.isEmpty() ? ROYAL_ROADS : functions) {
+        row(
+            "egaf-stdg",
+            file,
+            "--evaluations=30000 --algorithm=" + algorithm + " --fitness=" + fitness);
+      }
+    }
   }
 
   private Path nests(long bound) throws IOException {

@@ -33,8 +33,11 @@ public final class Systems implements Callable<Integer> {
   @Option(names = "--nests", description = "of each of the 44 shapes; the thesis has 10")
   int nests = 1;
 
-  @Option(names = "--fitness", split = ",", description = "for cb-ff")
-  List<String> functions = new ArrayList<>(List.of("dl", "se"));
+  @Option(
+      names = "--fitness",
+      split = ",",
+      description = "for cb-ff and egaf-stdg; default: all that the thesis compares")
+  List<String> functions = new ArrayList<>();
 
   @Option(names = "--originals", description = "holds the files of benchmarks/data/systems.json")
   Path originals = Path.of(System.getProperty("user.home"), "farkas-field", "systems");
@@ -75,7 +78,7 @@ public final class Systems implements Callable<Integer> {
           case "cpa-stdg" -> new SolverRows(runs).cpa();
           case "csb-stdg" -> new JavaRows(runs).hybrids(originals.toAbsolutePath());
           case "cb-ff" -> new NestRows(runs, nests).hardness(functions);
-          case "egaf-stdg" -> new NestRows(runs, nests).genetic();
+          case "egaf-stdg" -> new NestRows(runs, nests).genetic(functions);
           case "jtexpert" -> new JavaRows(runs).components();
           case "jtexpert-exceptions" -> new JavaRows(runs).hadoop();
           default ->

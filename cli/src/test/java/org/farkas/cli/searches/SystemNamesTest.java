@@ -76,6 +76,22 @@ class SystemNamesTest extends JavaFixture {
   }
 
   @Test
+  void arcNeedsTheProverForInvariantsForAGrowingCounter() throws IOException {
+    String unit =
+        """
+        int unit(unsigned n) {
+          unsigned even = 0;
+          for (unsigned i = 0; i < n; i++) even += 2;
+          return even == 7 ? 1 : 0;
+        }
+        """;
+    generate(unit, "--function=unit", "--strategy=arc", "--budget=30s");
+    assertThat(notCovered(result("unit"))).containsExactly("even == 7 true infeasible");
+    generate(unit, "--function=unit", "--strategy=arc", "--budget=3s", "--invariants=off");
+    assertThat(notCovered(result("unit"))).containsExactly("even == 7 true open");
+  }
+
+  @Test
   void csbProvesDeadBranchesAndCbFfLeavesItsRange() throws IOException {
     String unit = "int unit(int a) { return a == 90210 ? (a < 9 ? 1 : 2) : 3; }";
     generate(unit, "--function=unit", "--strategy=csb-stdg", "--budget=3s");

@@ -18,14 +18,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param limit the wall time after which Farkas is stopped
  * @param quick whether the runs have no reference build, and so no branches
+ * @param spark whether they are campaigns on this machine
  */
 @NullMarked
-record RunStore(Path folder, Duration budget, Duration limit, boolean quick) {
+record RunStore(Path folder, Duration budget, Duration limit, boolean quick, boolean spark) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String RESULT = "result.json";
 
   static RunStore of(
-      Path field, Path launcher, @Nullable String name, int budgetSeconds, int cut, boolean quick)
+      Path field,
+      Path launcher,
+      @Nullable String name,
+      int budgetSeconds,
+      int cut,
+      boolean quick,
+      boolean spark)
       throws IOException {
     String version = name == null ? commitOf(launcher) : name;
     Duration budget = Duration.ofSeconds(budgetSeconds);
@@ -33,11 +40,13 @@ record RunStore(Path folder, Duration budget, Duration limit, boolean quick) {
         field
             .toRealPath()
             .resolve(
-                "whole-runs/%s-%ds-x%d%s"
-                    .formatted(version, budgetSeconds, cut, quick ? "-quick" : "")),
+                "whole-runs/%s-%ds-x%d%s%s"
+                    .formatted(
+                        version, budgetSeconds, cut, quick ? "-quick" : "", spark ? "-spark" : "")),
         budget,
         budget.multipliedBy(cut),
-        quick);
+        quick,
+        spark);
   }
 
   /** Refuses a changed checkout, because the runs of two versions would end in one table. */

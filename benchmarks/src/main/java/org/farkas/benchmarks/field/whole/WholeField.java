@@ -39,7 +39,7 @@ public final class WholeField implements Callable<Integer> {
   @Option(
       names = "--set",
       split = ",",
-      description = "known, its halves work and blind, or a round such as round1")
+      description = "known, its halves work and blind, large, or a round such as round1")
   List<String> sets = new ArrayList<>(List.of("work"));
 
   @Option(names = "--only", split = ",", description = "only repositories with one in the name")
@@ -59,6 +59,9 @@ public final class WholeField implements Callable<Integer> {
 
   @Option(names = "--quick", description = "one minute for each code base, and no reference build")
   boolean quick;
+
+  @Option(names = "--spark", description = "run campaigns on the processors of this machine")
+  boolean spark;
 
   @Option(names = "--mutants", description = "also run the suites on the mutants of three files")
   boolean mutants;
@@ -100,7 +103,7 @@ public final class WholeField implements Callable<Integer> {
       WholeTable.printSizes(bases, folder, System.out);
       return 0;
     }
-    RunStore store = RunStore.of(folder, launcher, name, budgetSeconds, cut, quick);
+    RunStore store = RunStore.of(folder, launcher, name, budgetSeconds, cut, quick, spark);
     if (!report) {
       measureMissing(bases, store);
     }
@@ -116,7 +119,7 @@ public final class WholeField implements Callable<Integer> {
             .toList();
     if (bases.isEmpty()
         || !List.of("c", "cpp", "java").containsAll(languages)
-        || !sets.stream().allMatch(it -> it.matches("known|work|blind|round\\d+"))) {
+        || !sets.stream().allMatch(it -> it.matches("known|work|blind|large|round\\d+"))) {
       throw new IOException(
           manifest + " has no such code base for --whole; check --language, --set and --only");
     }

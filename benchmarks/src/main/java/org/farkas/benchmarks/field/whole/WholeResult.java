@@ -2,6 +2,7 @@ package org.farkas.benchmarks.field.whole;
 
 import java.util.List;
 import java.util.Map;
+import org.farkas.benchmarks.Usage;
 import org.farkas.benchmarks.field.Command;
 import org.farkas.benchmarks.field.Share;
 import org.jspecify.annotations.NullMarked;
@@ -25,6 +26,7 @@ record WholeResult(
     List<String> sources,
     int status,
     double seconds,
+    @Nullable Usage usage,
     SuiteCoverage coverage,
     @Nullable JavaEffort java,
     @Nullable RunAccount account,
@@ -43,6 +45,7 @@ record WholeResult(
         sources,
         status,
         seconds,
+        usage,
         coverage,
         java,
         account,
@@ -58,6 +61,7 @@ record WholeResult(
         sources,
         status,
         seconds,
+        usage,
         coverage,
         java,
         account,

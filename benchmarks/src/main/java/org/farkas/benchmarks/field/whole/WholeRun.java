@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.farkas.benchmarks.Usage;
 import org.farkas.benchmarks.field.CodeBase;
 import org.farkas.benchmarks.field.Command;
 import org.farkas.benchmarks.field.Generator;
@@ -38,14 +39,22 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
     if (base.language().equals("java")) {
       arguments.add("--install");
     }
+    if (store.spark()) {
+      arguments.add("--spark=local[%d]".formatted(Runtime.getRuntime().availableProcessors()));
+    }
     Path costs = folder.resolve("costs.json");
-    Command run =
-        generator.asTyped(
-            clone,
-            store.limit(),
-            arguments,
-            folder.resolve("generate.txt"),
-            Map.of("FARKAS_JAVA_OPTS", "-Dfarkas.costs=" + costs));
+    Command run;
+    Usage usage;
+    try (Usage.Meter meter = new Usage.Meter()) {
+      run =
+          generator.asTyped(
+              clone,
+              store.limit(),
+              arguments,
+              folder.resolve("generate.txt"),
+              Map.of("FARKAS_JAVA_OPTS", "-Dfarkas.costs=" + costs, "SPARK_LOCAL_IP", "127.0.0.1"));
+      usage = meter.read();
+    }
 
     SuiteCoverage coverage =
         sources != null
@@ -61,6 +70,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
             base.sources(),
             run.status(),
             run.seconds(),
+            usage,
             coverage,
             sources instanceof JavaSources java
                 ? JavaEffort.of(java, clone, costs, run.seconds())

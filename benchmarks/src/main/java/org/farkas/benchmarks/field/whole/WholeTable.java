@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.farkas.benchmarks.Usage;
 import org.farkas.benchmarks.field.CodeBase;
 import org.farkas.benchmarks.field.Share;
 import org.jspecify.annotations.NullMarked;
@@ -65,10 +66,29 @@ record WholeTable(RunStore store, PrintStream out) {
     }
     AccountTable.print("targets", runs, store.budget(), out);
     TestCounts.print(runs, out);
+    printUsage(runs);
     if (runs.size() < bases.size()) {
       out.println("Not yet measured: " + (bases.size() - runs.size()) + ". Run again to go on.");
     }
     return runs.size() == bases.size();
+  }
+
+  /** The processor time of a run that was cut lacks the processes that still ran. */
+  private void printUsage(Map<String, WholeResult> runs) {
+    out.println("\n| code base | seconds | processor seconds | peak MiB |\n|---|---|---|---|");
+    runs.forEach(
+        (name, run) -> {
+          Usage usage = run.usage();
+          if (usage != null) {
+            out.printf(
+                Locale.ROOT,
+                "| %s | %.0f | %.0f | %d |%n",
+                name,
+                run.seconds(),
+                usage.processorSeconds(),
+                usage.peakMebibytes());
+          }
+        });
   }
 
   /** Leaves out the totals of an incomplete group, which would not be comparable. */
