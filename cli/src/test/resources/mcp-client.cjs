@@ -129,6 +129,7 @@ async function judgeLibraryTests(ending) {
   shell('git apply', strong.patch);
   const weak = await call('judge', { ...source, test: `${head}\n{\n    toll(3);\n}` });
   assert.deepEqual(weak.losesMutants, strong.killsMutants);
+  assert.match(weak.note, /gains no target/);
 }
 
 async function main() {

@@ -112,8 +112,9 @@ record ClassDiff(
   }
 
   /**
-   * A method that tests cannot call has the results of the callers that have run it. A constructor
-   * also has those of the unchanged methods that read its fields.
+   * A method that tests cannot call has the results of the callers that have run it, and so has an
+   * edited one without an example of its own. A constructor also has those of the unchanged methods
+   * that read its fields.
    */
   private Compared verdict(
       String key,
@@ -122,9 +123,11 @@ record ClassDiff(
       ClassUnit unit,
       Map<VersionOracle.Example, String> tests) {
     MethodGraph.Method method = Objects.requireNonNull(project.now.methods.get(key));
+    VersionSearch.Result own = results.get(key);
     Set<String> callers =
-        results.containsKey(key)
-                && !(method.node().name.equals("<init>") && project.edited.contains(key))
+        own != null
+                && !(project.edited.contains(key)
+                    && (method.node().name.equals("<init>") || own.examples().isEmpty()))
             ? Set.of(key)
             : project.now.reaching(List.of(key), project.was);
     BitSet probes = new BitSet();

@@ -154,6 +154,13 @@ public final class DiffJob {
         work.budgetMillis() / (edited || !wanted.isEmpty() ? 1 : CALLER_SHARE));
   }
 
+  /** The time for one edited file, such that a number of further ones still get some. */
+  public Budget leavingTimeFor(long files) {
+    long left = whole.remainingMillis();
+    long reserved = Math.min(left * files / (files + 3), 2 * files * work.budgetMillis());
+    return whole.slice(left - reserved);
+  }
+
   /** By default, unchanged callers get as much time as the changes have taken since their start. */
   public Budget forCallers(long startMillis) {
     return hasTotal
@@ -226,6 +233,10 @@ public final class DiffJob {
     if (!whole.cancelled()) {
       errors.add(subject + ": " + shown.getMessage());
       status = status.and(user.failed(subject, shown));
+      if (shown instanceof DiagnosticException it
+          && it.diagnostic().code().equals("missing-header")) {
+        user.note("if the file is for another system, leave it out with --exclude");
+      }
     }
   }
 

@@ -99,7 +99,7 @@ public final class OpenProject {
   private static String why(Site.Gap gap) {
     String reason = gap.explanation().summary();
     return reason.startsWith(OpenReason.Kind.NOT_TRIED.label())
-        ? "no test covers it, and no search has tried it; ask reach"
+        ? "no test covers it; reach searches for a test or a proof"
         : reason;
   }
 

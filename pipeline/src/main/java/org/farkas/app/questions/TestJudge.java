@@ -112,11 +112,15 @@ record TestJudge(OpenProject project, Path file, Jobs jobs) {
     } catch (DiagnosticException e) {
       note = "a suite cannot run on mutants: " + e.diagnostic().message();
     }
+    List<String> gains = onlyIn(after, before, false);
+    if (note.isEmpty() && gains.isEmpty() && kills.gained().isEmpty()) {
+      note = "it gains no target and no mutant";
+    }
     return new Answers.Judgement(
         test.name(),
         true,
         "",
-        onlyIn(after, before, false),
+        gains,
         onlyIn(before, after, false),
         kills.gained(),
         kills.lost(),

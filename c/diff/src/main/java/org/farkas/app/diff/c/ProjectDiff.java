@@ -148,10 +148,12 @@ public final class ProjectDiff {
     List<ModuleDiff> callers = new ArrayList<>();
     for (Path file : modules) {
       boolean first = unread.removeAll(Set.copyOf(after.code(file).bitcode().files()));
+      long waiting = modules.stream().filter(unread::contains).count();
       for (Path old : predecessors(file)) {
         ModuleDiff module = new ModuleDiff(this, old, file);
         if (first || module.hasOwnChanges()) {
-          job.attempt(job.root.relativize(file).toString(), () -> module.run(job.whole));
+          job.attempt(
+              job.root.relativize(file).toString(), () -> module.run(job.leavingTimeFor(waiting)));
         } else {
           callers.add(module);
         }
