@@ -86,6 +86,16 @@ class ManualTest {
   }
 
   @Test
+  void theFirstCommandWritesTheTestThatTheReadmeShows() throws Exception {
+    Block shown = ManualPage.read("README.md").blocks().getFirst();
+
+    assertThat(shareFirstRun().status()).isZero();
+
+    assertThat(shown.text()).startsWith("static void test_");
+    assertThat(run("cat farkas-out/tests/test_*.c").output()).contains(shown.text());
+  }
+
+  @Test
   void theFarkasCommandsOfEachCiJobWriteTheFilesThatItPublishes() throws Exception {
     List<Block> jobs = ManualPage.read(ManualPage.CI_PAGE).ciJobs();
     assertThat(jobs).isNotEmpty();

@@ -27,10 +27,21 @@ final class MainJobs {
             script);
   }
 
+  /** The three jobs of the README. */
   static void testCProject(Shell shell) throws Exception {
     shell.run("farkas generate examples/greenhouse --deterministic --require mcdc=100 --out c");
     assertThat(shell.run("make -C c/tests test")).contains("ok 1", "all suites pass");
     assertThat(shell.run("farkas certify c")).contains("1 of 1 certificate confirmed");
+    assertThat(shell.run("farkas check examples/greenhouse --out c")).contains("mcdc 100 %");
+    assertThat(
+            shell.run(
+                """
+                cp -r examples/greenhouse edited
+                sed -i 's/target - 10/target - 9/' edited/src/climate.c
+                farkas diff examples/greenhouse edited --out d || echo "exit code $?"
+                """))
+        .containsPattern("different +climate_step")
+        .contains("exit code 1");
   }
 
   static void testMavenProject(Shell shell) throws Exception {
