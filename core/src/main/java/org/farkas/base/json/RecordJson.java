@@ -2,6 +2,7 @@ package org.farkas.base.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -21,10 +22,17 @@ import org.jspecify.annotations.NullMarked;
 /** Stores records of plain values as JSON. */
 @NullMarked
 public final class RecordJson {
-  /** Keeps no table of member names, because inputs are members and may be very many. */
+  /**
+   * Keeps no table of member names, because inputs are members and may be very many. The result of
+   * a campaign's task is one string, and can exceed the default limit.
+   */
   private static final ObjectMapper JSON =
       JsonMapper.builder(
-              JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build())
+              JsonFactory.builder()
+                  .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+                  .build())
           .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
           .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
