@@ -195,20 +195,7 @@ package_jar() {
   local sources
   sources=$(fingerprint) || return 5
   compiling_maven -Dmaven.test.skip=true "$@" package || return
-  prelink && rm -f "$jar" "${jar%/*}"/lib/farkas-*.jar || return 5
-  maven -q -Dmaven.test.skip=true -Dmaven.main.skip "$@" package || return
   printf '%s\n' "$sources" >"$stamp"
-}
-
-# prelink: rewrites the compiled classes, so the tests run what the jars hold. Those for Java stay,
-# because some are copied into other processes by name.
-prelink() {
-  local module folders=()
-  for module in "${product_modules[@]}"; do
-    [ "$module" = agent ] || [ "$module" = jvm ] || folders+=("$root/$module/target/classes")
-  done
-  "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jar" \
-    org.farkas.cli.prelink.Prelinker "${folders[@]}"
 }
 
 # The Spark module is built apart from the tool, so that only campaigns download Spark.
