@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What the child processes of this program have used together.
  *
+ * @param processorSeconds of the whole machine, because no process waits for those of Spark
  * @param peakMebibytes the largest sample of their memory, with shared pages counted once
  */
 @NullMarked
@@ -28,7 +29,7 @@ public record Usage(double processorSeconds, long peakMebibytes) {
     private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
 
     public Meter() throws IOException {
-      ticksBefore = ticksOfEndedChildren();
+      ticksBefore = busyTicks();
       var _ = sampler.scheduleAtFixedRate(this::sample, 1, SAMPLE_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -37,9 +38,8 @@ public record Usage(double processorSeconds, long peakMebibytes) {
           ProcessHandle.current().children().mapToLong(Measured::proportionalKibibytes).sum());
     }
 
-    /** The processor time includes only processes that have ended. */
     public Usage read() throws IOException {
-      return new Usage((ticksOfEndedChildren() - ticksBefore) / TICKS_PER_SECOND, peak.get() >> 10);
+      return new Usage((busyTicks() - ticksBefore) / TICKS_PER_SECOND, peak.get() >> 10);
     }
 
     @Override
@@ -48,10 +48,9 @@ public record Usage(double processorSeconds, long peakMebibytes) {
     }
   }
 
-  /** The sum of the fields {@code cutime} and {@code cstime}; see {@code proc_pid_stat(5)}. */
-  private static long ticksOfEndedChildren() throws IOException {
-    String stat = Files.readString(Path.of("/proc/self/stat"));
-    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-    return Long.parseLong(fields[13]) + Long.parseLong(fields[14]);
+  /** The time of all processors in user and system mode; see {@code proc_stat(5)}. */
+  private static long busyTicks() throws IOException {
+    String[] fields = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
+    return Long.parseLong(fields[1]) + Long.parseLong(fields[2]) + Long.parseLong(fields[3]);
   }
 }

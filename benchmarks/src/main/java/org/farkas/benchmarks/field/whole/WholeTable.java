@@ -73,7 +73,6 @@ record WholeTable(RunStore store, PrintStream out) {
     return runs.size() == bases.size();
   }
 
-  /** The processor time of a run that was cut lacks the processes that still ran. */
   private void printUsage(Map<String, WholeResult> runs) {
     out.println("\n| code base | seconds | processor seconds | peak MiB |\n|---|---|---|---|");
     runs.forEach(
