@@ -34,4 +34,15 @@ class TaskArchiveTest {
     TaskArchive.unpack(archive, local, sent);
     assertThat(test).hasContent("new");
   }
+
+  /** A generated scanner can have a result of this size. */
+  @Test
+  void aResultOfMoreThanTwentyMegabytesArrives() throws IOException {
+    Path archive = folder.resolve("result.zip");
+    String result = "x".repeat(21_000_000);
+
+    TaskArchive.write(archive, new TaskOutcome(List.of(), List.of(), result, 1), Optional.empty());
+
+    assertThat(TaskArchive.message(archive, TaskOutcome.class).result()).hasSize(result.length());
+  }
 }

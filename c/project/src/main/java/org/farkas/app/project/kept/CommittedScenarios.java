@@ -2,6 +2,7 @@ package org.farkas.app.project.kept;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ public record CommittedScenarios(SortedMap<String, SuiteRecord> records) {
 
   /** The direct tests of a function. */
   public List<Scenario> of(String module, FunctionInfo function) {
-    return Stream.ofNullable(records.get(module))
+    return Optional.ofNullable(records.get(module)).stream()
         .flatMap(it -> it.sections().stream())
         .filter(
             it -> it.function().name().replaceFirst("\\(.*", "").equals(function.qualifiedName()))
