@@ -27,7 +27,9 @@ final class SandboxTools {
         language -> command(build, language == Language.CPP, scratch),
         Optional.of(toolchain(build, build.cpp())),
         build,
-        ResultSyntax.of(build) == ResultSyntax.TAP ? Variant.PLAIN : Variant.FRAMEWORK,
+        ResultSyntax.of(build) == ResultSyntax.TAP && !build.cpp()
+            ? Variant.PLAIN
+            : Variant.FRAMEWORK,
         folder,
         scratch);
   }

@@ -37,6 +37,7 @@ final class EngineInput {
     NULL,
     MADE,
     ITEM,
+    IN_FILE,
     UNSET
   }
 
@@ -235,6 +236,9 @@ final class EngineInput {
       ApiParameter parameter, @Nullable ScenarioValue value, Mode mode, boolean counted) {
     Role role = parameter.role();
     switch (value) {
+      case ScenarioValue.Composed it
+          when it.form().equals(LibraryTest.FILE) && it.parts().size() == 1 && role == Role.DATA ->
+          plain(Mode.IN_FILE, 0, LibraryTest.contents(it.parts().firstEntry().getValue()));
       case ScenarioValue.Composed it
           when it.parts().size() == 1
               && (role == Role.ANY || it.form().equals(LibraryTest.COUNTED)) ->

@@ -151,6 +151,10 @@ final class EngineOutput {
       case NULL, UNSET -> new ScenarioValue.Null();
       case ITEM ->
           composed(LibraryTest.ITEM, counted.apply(new ScenarioValue.Scalar(Long.toString(value))));
+      case IN_FILE -> {
+        ScenarioValue bytes = new ScenarioValue.Bytes(argument.path(5).asText(), 0);
+        yield composed(LibraryTest.FILE, new ScenarioValue.Text(LibraryTest.contents(bytes), 0));
+      }
       case MADE -> {
         String name =
             names.getOrDefault(place(argument.path(2).asInt(), argument.path(3).asInt()), "");

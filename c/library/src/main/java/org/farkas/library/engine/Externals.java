@@ -41,25 +41,32 @@ public final class Externals {
   private static final String HEAP =
       "malloc|calloc|realloc|free|strdup|aligned_alloc|posix_memalign";
 
-  /** The standard library without files, clocks and chance; threads; and what compilers call. */
+  /**
+   * The standard library without dates and chance; threads; and what compilers call. The search
+   * lets it open only the files that a test passes.
+   */
   private static final Pattern HARMLESS_IN_CPP =
       Pattern.compile(
-          "(?!.*(filebuf|fstream|basic_file|filesystem|random_device|clock3now|futex|3w?cin$|6global|detach))"
+          "(?!.*(stdio_filebuf|sys_open|filesystem|random_device|system_clock3now|futex|3w?cin$|6global|detach))"
               + "_Z(T[VIST]|GV|Thn\\d+_|Tv\\w+?_)?(NK?R?)?(S[tasiod]|9__gnu_cxx|10__cxxabiv1).*"
               + "|_ZT[IS]P?K?[a-z]|_Z(n[wa]m|d[la]Pv).*|__(cxa|gxx)_\\w+|_Unwind_\\w+|__dynamic_cast|__dso_handle"
-              + "|__libc_single_threaded|__once_proxy|nanosleep"
-              + "|pthread_(create|join|self|equal|mutex(attr)?_(init|destroy|settype|(try|un)?lock)|cond_(wait|signal|broadcast))");
+              + "|fopen(64)?|fclose|__libc_single_threaded|__once_proxy|nanosleep"
+              + "|pthread_(create|join|self|equal|rwlock_(init|destroy|(rd|wr|un)lock)|mutex(attr)?_(init|destroy|settype|(try|un)?lock)|cond_(wait|signal|broadcast))");
 
-  /** By the ending of the stub's name in {@code system.c}, or among the fakes. */
+  /**
+   * By the ending of the stub's name in {@code system.c} and {@code files.c}, or among the fakes.
+   */
   private static final Map<String, String> STUBS =
       Map.ofEntries(
           Map.entry(
               "error",
               "(open|openat|creat|[lf]?stat|lseek|pread|pwrite|fcntl)(64)?|close|access|unlink|remove|rename|mkdir|rmdir|ioctl|socket|connect|getentropy|syscall"),
-          Map.entry("null", "(fopen|tmpfile)(64)?|fdopen|opendir|popen|dlopen|(secure_)?getenv"),
+          Map.entry("null", "tmpfile(64)?|fdopen|opendir|popen|dlopen|(secure_)?getenv"),
           Map.entry(
               "zero",
               "isatty|u?sleep|nanosleep|srand(om|48)?|clock|syslog|pthread_(mutex|mutexattr|rwlock)_\\w+"),
+          Map.entry("open", "fopen(64)?"),
+          Map.entry("close", "fclose"),
           Map.entry("random", "rand(om)?|lrand48|arc4random|getpid"),
           Map.entry("entropy", "getrandom|arc4random_buf"),
           Map.entry("time", "time"),
@@ -78,6 +85,11 @@ public final class Externals {
 
   public static boolean isAllocator(String symbol) {
     return ALLOCATOR.matcher(symbol).matches();
+  }
+
+  /** Whether a replacement belongs to the files that tests pass. */
+  public static boolean isOfFiles(String replacement) {
+    return replacement.matches("farkas_system_(open|close)");
   }
 
   /** The function of the suite that replaces one of the system. */

@@ -63,6 +63,7 @@ public final class LibraryProgram {
               "mutants.h",
               "effects.h",
               "printed.h",
+              "files.h",
               "versions.h")
           .collect(Collectors.toMap(it -> it, it -> Resources.text(LibraryProgram.class, it)));
 
@@ -285,7 +286,7 @@ public final class LibraryProgram {
             _ -> List.of(),
             Optional.of(toolchain),
             new SuiteBuild("", false, List.of(), List.of(), List.of()),
-            SuiteCompiler.Variant.PLAIN,
+            cpp ? SuiteCompiler.Variant.FRAMEWORK : SuiteCompiler.Variant.PLAIN,
             scratch,
             scratch)
         .link(inputs, cpp ? List.of("-lstdc++", "-ldl") : List.of(), program);

@@ -165,6 +165,11 @@ public final class CppStatements {
     Value cpp = parameter.cpp().orElseThrow();
     return switch (value) {
       case ScenarioValue.Scalar it -> CppLiterals.number(it.text(), cpp.type(), exact);
+      case ScenarioValue.Composed it when it.form().equals(LibraryTest.FILE) -> {
+        String contents = LibraryTest.contents(it.parts().firstEntry().getValue());
+        String path = it.form().replace("$0", ValueText.string(contents));
+        yield exact && cpp.passing() == Passing.STRING ? cpp.spelling() + "(" + path + ")" : path;
+      }
       case ScenarioValue.Composed it -> {
         String text = composed(it);
         yield parameter.role() == Role.NUMBER && exact && !cpp.spelling().equals("int")

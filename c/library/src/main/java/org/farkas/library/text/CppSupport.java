@@ -40,6 +40,7 @@ public final class CppSupport {
           new Part("bytes", List.of("farkas_bytes")),
           new Part("checksum", List.of("farkas_checksum")),
           new Part("streams", List.of("farkas_open_memory")),
+          new Part("files", List.of("farkas_file_with")),
           new Part("printed", List.of("farkas_printed")),
           new Part("items", List.of("farkas_item")),
           new Part("log", List.of("farkas_record", "farkas_calls")),

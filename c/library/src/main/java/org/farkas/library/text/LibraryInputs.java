@@ -150,7 +150,13 @@ record LibraryInputs(LibraryTest test) {
           it.parts().values().stream()
               .findFirst()
               .flatMap(this::words)
-              .map(part -> it.form().equals(LibraryTest.ITEM) ? "item " + part : part);
+              .map(
+                  part ->
+                      switch (it.form()) {
+                        case LibraryTest.ITEM -> "item " + part;
+                        case LibraryTest.FILE -> "file " + part;
+                        default -> part;
+                      });
       default -> Optional.empty();
     };
   }

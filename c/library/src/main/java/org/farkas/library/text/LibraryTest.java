@@ -26,6 +26,8 @@ public record LibraryTest(
   /** The forms of the composed values of its scenario. */
   public static final String ITEM = "farkas_item($0)";
 
+  public static final String FILE = "farkas_file_with($0)";
+
   public static final String COUNTED = "$0 + i";
 
   /** The order is that of {@code objects.h}. */

@@ -20,9 +20,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param preamble includes the public headers, and declares what they do not
  * @param hasSystemStubs whether the library calls the operating system
+ * @param hasFiles whether it opens or closes streams
  */
 @NullMarked
-public record SupportText(LibraryApi api, String preamble, boolean hasSystemStubs) {
+public record SupportText(
+    LibraryApi api, String preamble, boolean hasSystemStubs, boolean hasFiles) {
   /** What the public headers and the supporting code may rely on. */
   public static final String STANDARD_HEADERS =
       Stream.of("errno", "stddef", "stdint", "stdio", "stdlib", "string")
@@ -69,6 +71,7 @@ public record SupportText(LibraryApi api, String preamble, boolean hasSystemStub
             .collect(Collectors.toSet());
     return part("items", api.has(Role.ANY) || !api.fakes().isEmpty())
         + part("allocations", api.operation("farkas_fail_allocation").isPresent())
+        + part("files", hasFiles)
         + part("streams", api.has(Role.STREAM))
         + shared(false, name -> values.contains(new ScenarioValue.Callback(name)));
   }
@@ -88,6 +91,9 @@ public record SupportText(LibraryApi api, String preamble, boolean hasSystemStub
     api.operation("farkas_set_reading").ifPresent(_ -> all.add("farkas_reading = 0;"));
     if (hasSystemStubs) {
       all.add("farkas_chance = 0;");
+    }
+    if (hasFiles) {
+      all.add("farkas_given_count = 0;");
     }
     return all;
   }

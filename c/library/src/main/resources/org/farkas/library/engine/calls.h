@@ -82,6 +82,21 @@ static int repeat_value(const struct scenario *scenario, struct step *step, int 
   return found;
 }
 
+/* A call often asks for something that an earlier one has read from a file. */
+static int take_word_of_file(const struct scenario *scenario, int at, struct argument *argument) {
+  const struct argument *file = 0;
+  int found = 0;
+  for (const struct step *step = scenario->steps; step < scenario->steps + at; step++) {
+    FOR_PARAMETERS(step) file = step->arguments[k].mode == IN_FILE && one_in(++found) ? &step->arguments[k] : file;
+  }
+  if (!file || one_in(2)) return 0;
+  int start = below(file->size), end = start;
+  while (start > 0 && is_in_word(file->bytes[start - 1])) start--;
+  while (end < file->size && is_in_word(file->bytes[end])) end++;
+  splice(argument, 0, 0, file->bytes + start, end - start);
+  return 1;
+}
+
 static int new_object(struct scenario *scenario, int at, struct step *step, int k, int depth) {
   struct parameter *parameter = parameter_of(step, k);
   int may_be_new = can_be_new(parameter) && operation_of(step)->purpose == CALL;
@@ -104,6 +119,12 @@ static int new_argument(struct scenario *scenario, int at, struct step *step, in
     argument->mode = NULL_VALUE;
     return at;
   }
+  if (parameter->is_path && !one_in(8)) {
+    argument->mode = IN_FILE;
+    splice_text(argument, &types[TEXT_TYPE], 0, 0, sample_count && !one_in(4) ? new_sample() : new_text());
+    return at;
+  }
+  if (role == DATA && parameter->type == TEXT_TYPE && parameter->constant && take_word_of_file(scenario, at, argument)) return at;
   if ((role == NUMBER || role == DATA || role == ANY) && one_in(role == NUMBER ? 4 : 3) && repeat_value(scenario, step, k)) return at;
   switch (role) {
     case NUMBER: case REAL: case CELL:
@@ -296,6 +317,7 @@ static void replace_call(struct scenario *scenario, int at) {
         struct parameter *from = parameter_of(&old, n);
         struct argument *given = &old.arguments[n];
         if (taken >> n & 1 || from->role != to->role || from->constant != to->constant || from->by_value != to->by_value || to->role == CALLBACK) continue;
+        if (given->mode == IN_FILE && !to->is_path) continue;
         if (from->type == to->type && from->bits == to->bits && from->is_signed == to->is_signed && is_allowed(to, given->value)) {
           each.arguments[k] = *given, each.arguments[k].size |= given->mode == MADE, taken |= 1 << n;
         } else if (has_bytes(&old, n) && types[from->type].size == 1) {

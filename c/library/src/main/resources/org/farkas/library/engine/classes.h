@@ -41,6 +41,19 @@ int __cxa_guard_acquire(byte *guard) { return !*guard && (before_static(), 1); }
 void __cxa_guard_release(byte *guard) { *guard = 1, after_static(); }
 void __cxa_guard_abort(byte *guard) { after_static(); }
 
+/*
+ * std::chrono::steady_clock::now(). In one variation an hour passes between two calls, and a few
+ * milliseconds in each. So a test may meet a time limit of the library, but checks no duration.
+ */
+static int clock_step, clock_readings;
+static long clock_nanoseconds;
+
+long _ZNSt6chrono3_V212steady_clock3nowEv(void) {
+  if (clock_step != run.step) clock_step = run.step, clock_readings = 0;
+  clock_nanoseconds += layout.descends && clock_readings == 0 ? 3601001001001 : layout.descends && clock_readings < 8 ? 1100000 : 50;
+  return clock_readings++, clock_nanoseconds;
+}
+
 /* The streams of the standard library keep their descriptors, so the results take another. */
 static int output;
 
@@ -54,6 +67,7 @@ __attribute__((constructor(101))) static void prepare_cpp(void) {
 static void reset_language(void) {
   memset(__cxa_get_globals(), 0, sizeof(void *) + sizeof(int));
   *farkas_log = thread_count = 0, running_thread = 0;
+  clock_step = -1, clock_nanoseconds = 90000000000;
 }
 #else
 #define THUNKS farkas_thunks

@@ -10,6 +10,7 @@
 #include "classes.h"
 #include "objects.h"
 #include "printed.h"
+#include "files.h"
 #include "run.h"
 #include "values.h"
 #include "calls.h"

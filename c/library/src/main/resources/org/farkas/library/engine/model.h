@@ -8,7 +8,8 @@ enum domain { OPEN, CLOSED, FLAGS };
 enum purpose { CALL, LITERAL, ZEROED, FIXTURE, FREE, FEED, FAIL_ALLOCATION, FAIL_CALLBACK };
 enum { TEXT_TYPE, BYTES_TYPE, VOID_TYPE };
 
-enum mode { VALUE, NULL_VALUE, MADE, ITEM, UNSET };
+/* IN_FILE: the argument is the path of a file with its bytes. */
+enum mode { VALUE, NULL_VALUE, MADE, ITEM, IN_FILE, UNSET };
 
 /* An argument or a result of a thunk. */
 typedef union { long number; double real; void *pointer; } word;
@@ -38,7 +39,7 @@ struct parameter {
   long *choices;
   /* Learnt from runs. */
   unsigned tries[UNSET], faults[UNSET];
-  int initialises, destroys, is_written, was_cell;
+  int initialises, destroys, is_written, was_cell, is_path;
   int bound, bound_votes; /* the buffer whose size a number must not exceed */
 };
 
@@ -264,6 +265,7 @@ static void read_step(struct step *step) {
     each->from = read_number(), each->part = read_number(), each->value = read_number();
     text contents = read_text();
     each->bytes = contents.bytes, each->size = MIN(contents.size, MAX_DATA);
+    parameter_of(step, k)->is_path |= each->mode == IN_FILE;
   }
 }
 

@@ -90,6 +90,7 @@ static void *make_pointer(struct step *step, int k) {
   int size = types[parameter->type].size;
   elements[k] = argument->mode != NULL_VALUE;
   if (argument->mode == NULL_VALUE || argument->mode == ITEM) return 0;
+  if (argument->mode == IN_FILE) return make_file(step, k);
   if (object && parameter->role == VARIABLE) return object->variable;
   if (object && parameter->role == DATA) {
     elements[k] = object->of_test ? (parameter->constant ? object->used : object->size) / size : object->used > 1 ? object->used : MAX(terminated_length(*object->variable), 0);
@@ -311,6 +312,7 @@ static void reset(enum variation variation) {
   for (int i = 0; i < object_count; i++) {
     if (objects[i].stream) fclose(objects[i].stream);
   }
+  reset_files();
   memset(&run, 0, sizeof run);
   for (struct variable *each = variables; each < variables + variable_count; each++) {
     if (each->of_mutants && !was_mutating) continue;
@@ -332,6 +334,7 @@ static void reset(enum variation variation) {
 /* Returns whether it has ended without a fault. */
 static int execute(struct scenario *scenario, enum variation variation) {
   reset(variation);
+  running = scenario;
   if (_setjmp(run_start) == 0) {
     run.active = 1;
     while (run.step < scenario->count) {

@@ -69,6 +69,16 @@ int pthread_mutex_lock(pthread_mutex_t *mutex) {
   return 0;
 }
 
+int pthread_rwlock_rdlock(pthread_rwlock_t *lock) {
+  while (pthread_rwlock_tryrdlock(lock)) wait_for_others();
+  return 0;
+}
+
+int pthread_rwlock_wrlock(pthread_rwlock_t *lock) {
+  while (pthread_rwlock_trywrlock(lock)) wait_for_others();
+  return 0;
+}
+
 int pthread_cond_wait(pthread_cond_t *condition, pthread_mutex_t *mutex) {
   pthread_mutex_unlock(mutex), wait_for_others();
   return pthread_mutex_lock(mutex);

@@ -13,7 +13,7 @@ static int is_free_number(const struct parameter *parameter) {
 
 static int has_bytes(const struct step *step, int k) {
   int role = parameter_of(step, k)->role;
-  return (role == DATA || role == ANY || role == STREAM) && step->arguments[k].mode == VALUE;
+  return (role == DATA || role == ANY || role == STREAM) && (step->arguments[k].mode == VALUE || step->arguments[k].mode == IN_FILE);
 }
 
 /* Many functions take their input without const. */
@@ -63,16 +63,24 @@ static int new_capacity(void) {
   return one_in(40) ? (1 << (12 + below(6))) + below(2) * below(5000) : one_in(4) ? below(24) : one_in(6) ? below(3000) : 16 << below(7);
 }
 
+static int is_in_word(byte each) { return each > 127 || each == '_' || (byte)((each | 32) - 'a') < 26 || (byte)(each - '0') < 10; }
+
 static text slice(text whole, int most) {
   int start = below(whole.size);
   return (text){whole.bytes + start, MIN(whole.size - start, 1 + below(most))};
+}
+
+/* The samples are in the order of their paths, so neighbours often belong together. */
+static text new_sample(void) {
+  static int last;
+  return samples[last = one_in(2) ? below(sample_count) : (last + 1 + below(1 + below(3))) % sample_count];
 }
 
 static text new_text(void) {
   static const char *const plain[] = {"a", "b", "abc", "key", "a/b", "42", "hello, world", "The quick brown fox jumps over the lazy dog"};
   const text *output = shared->outputs[below(MIN(shared->output_count, COUNT(shared->outputs)))];
   if (output && one_in(6)) return *output;
-  if (sample_count && one_in(2)) return samples[below(sample_count)];
+  if (sample_count && one_in(2)) return new_sample();
   if (word_count && one_in(3)) return words[below(word_count)];
   const char *chosen = ANY_OF(plain);
   return (text){(byte *)chosen, strlen(chosen)};

@@ -32,8 +32,43 @@ int mkstemp(char *name) {
   return file;
 }
 
-/* Likewise: of all files only the last temporary one can be opened by its name. */
-void *fopen(const char *name, const char *mode) {
+/* The number in a path /proc/self/fd/N; otherwise -1. */
+static int farkas_descriptor_in(const char *name) {
+  int number = 0;
+  for (const char *start = "/proc/self/fd/"; *start != 0; start++) {
+    if (*name++ != *start) {
+      return -1;
+    }
+  }
+  for (unsigned i = 0; i < 4 && name[i] >= '0' && name[i] <= '9'; i++) {
+    number = 10 * number + name[i] - '0';
+    if (name[i + 1] == 0) {
+      return number;
+    }
+  }
+  return -1;
+}
+
+/* A duplicate would share its position with the original. */
+static int farkas_copy_of(int file) {
+  char bytes[512];
+  int copy = (int)farkas_call2(__NR_memfd_create, "farkas", 0);
+  for (long size; (size = farkas_call3(__NR_read, file, bytes, sizeof bytes)) > 0;) {
+    farkas_call3(__NR_write, copy, bytes, size);
+  }
+  farkas_call3(__NR_lseek, copy, 0, 0);
+  return copy;
+}
+
+/*
+ * Likewise: of all files only the last temporary one can be opened by its name, and those that a
+ * test has made in memory can be read. The library search has its own fopen.
+ */
+__attribute__((weak)) void *fopen(const char *name, const char *mode) {
+  int own = farkas_descriptor_in(name);
+  if (own > 2 && mode[0] == 'r' && farkas_call3(__NR_lseek, own, 0, 0) == 0) {
+    return fdopen(farkas_copy_of(own), mode);
+  }
   unsigned i = 0;
   while (name[i] != 0 && name[i] == farkas_temporary_name[i]) {
     i++;
@@ -45,3 +80,5 @@ void *fopen(const char *name, const char *mode) {
   farkas_call3(__NR_lseek, farkas_temporary_file, 0, 0);
   return fdopen((int)farkas_call1(__NR_dup, farkas_temporary_file), mode);
 }
+
+void *fopen64(const char *name, const char *mode) __attribute__((weak, alias("fopen")));

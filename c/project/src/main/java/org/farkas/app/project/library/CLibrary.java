@@ -192,7 +192,8 @@ final class CLibrary extends OpenLibrary {
     return new SupportText(
         api,
         exposed.preamble(spelling, fixtures) + variables,
-        !replacements.keySet().stream().allMatch(Externals::isAllocator));
+        !replacements.keySet().stream().allMatch(Externals::isAllocator),
+        replacements.values().stream().anyMatch(Externals::isOfFiles));
   }
 
   @Override
