@@ -44,6 +44,7 @@ record CppHeaders(List<Path> headers, CppInterface declared) {
             .filter(it -> it.startsWith(context.root()) && context.sources().measured().test(it))
             .toList();
     List<Path> headers = new ArrayList<>(choose(included, flags, texts, context));
+    headers.addAll(generated(files, texts, context));
     if (headers.isEmpty()
         && files.size() == 1
         && files.getFirst().sources().size() == 1
@@ -111,6 +112,19 @@ record CppHeaders(List<Path> headers, CppInterface declared) {
         open.stream().filter(it -> installed.contains(String.valueOf(it.getFileName()))).toList();
     return (named.isEmpty() || !folders.isEmpty() ? open : named)
         .stream().map(context.root()::resolve).toList();
+  }
+
+  /** Those that the build writes, as from {@code name.h.in}, and installs. */
+  private static List<Path> generated(
+      List<LibraryFile> files, ProjectTexts texts, LibraryContext context) {
+    Path folder = ProjectFiles.real(context.layout().resolve("generated"));
+    Set<String> installed = texts.installedHeaders();
+    return files.stream()
+        .flatMap(it -> it.headers().stream())
+        .distinct()
+        .filter(it -> it.startsWith(folder) && !context.sources().measured().test(it))
+        .filter(it -> installed.contains(String.valueOf(it.getFileName())))
+        .toList();
   }
 
   private static String includes(List<Path> headers, UnaryOperator<Path> spelling) {

@@ -6,12 +6,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.scope.TestFiles;
 import org.farkas.app.project.sources.PlainFolder;
@@ -38,6 +38,9 @@ final class ProjectTexts {
   private static final Pattern INSTALLS =
       Pattern.compile(
           "(?i)(?:install\\s*\\(\\s*FILES|PUBLIC_HEADERS?|install_headers)[^)]*+|(?:include_HEADERS|\\$\\(INSTALL).*+");
+  private static final Pattern VARIABLE = Pattern.compile("\\$[({](\\w++)");
+  private static final String ASSIGNMENT =
+      "(?m)\\b(?i:set\\s*\\(|list\\s*\\(\\s*APPEND)\\s*NAME\\s[^)]*+|^\\h*NAME\\h*[:+?]?=.*+";
   private static final Pattern HEADER = Pattern.compile("[\\w-]++\\.h(h|pp|xx)?\\b");
 
   private final Path root;
@@ -85,11 +88,29 @@ final class ProjectTexts {
 
   /** The names of the headers that the build installs. */
   Set<String> installedHeaders() {
-    return read(BUILD.asMatchPredicate()).stream()
-        .flatMap(it -> INSTALLS.matcher(it.replaceAll("\\\\\\R", " ")).results())
-        .flatMap(it -> HEADER.matcher(it.group()).results())
-        .map(MatchResult::group)
-        .collect(Collectors.toSet());
+    Set<String> names = new HashSet<>();
+    for (String file : read(BUILD.asMatchPredicate())) {
+      String text = file.replaceAll("\\\\\\R", " ");
+      INSTALLS
+          .matcher(text)
+          .results()
+          .map(MatchResult::group)
+          .flatMap(it -> Stream.concat(Stream.of(it), valuesOfVariables(it, text)))
+          .flatMap(it -> HEADER.matcher(it).results())
+          .forEach(it -> names.add(it.group()));
+    }
+    return names;
+  }
+
+  /** What a file of CMake or Make assigns to the variables that one of its commands uses. */
+  private static Stream<String> valuesOfVariables(String command, String file) {
+    return VARIABLE
+        .matcher(command)
+        .results()
+        .map(it -> it.group(1))
+        .distinct()
+        .flatMap(it -> Pattern.compile(ASSIGNMENT.replace("NAME", it)).matcher(file).results())
+        .map(MatchResult::group);
   }
 
   /** Named from the root. */
