@@ -114,10 +114,17 @@ public final class FileRoles {
     if (matches(EXAMPLE_FILE, String.valueOf(file.getFileName()))) {
       return Optional.of(Reason.EXAMPLES);
     }
-    if (targets.isEmpty() || targets.stream().anyMatch(BuildTarget::isProduct) || !isEntry(file)) {
+    if (targets.isEmpty()
+        || targets.stream().anyMatch(BuildTarget::isProduct)
+        || isProjectCode(file)) {
       return Optional.empty();
     }
     return Optional.of(kinds.contains(Kind.TEST) ? Reason.TESTS : Reason.EXAMPLES);
+  }
+
+  /** A missing file is generated for the tests or examples that compile it. */
+  private static boolean isProjectCode(Path file) {
+    return Files.exists(file) && !isEntry(file);
   }
 
   /** A module with a header may hold its own test, which a macro switches on. */

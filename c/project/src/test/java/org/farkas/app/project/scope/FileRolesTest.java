@@ -59,6 +59,12 @@ class FileRolesTest {
   }
 
   @Test
+  void aFileThatOnlyATestProgramGeneratesIsLeftOut() {
+    assertThat(role("dist/all.c", BuildTarget.ofProgram("unit_tests"))).isEqualTo("TESTS");
+    assertThat(role("dist/all.c", BuildTarget.ofProgram("pumpd"))).isEqualTo("own");
+  }
+
+  @Test
   void aTestProgramLosesOnlyItsEntry() throws IOException {
     Files.writeString(home.resolve("pump.c"), "int pump(void) { return 1; }");
     Files.writeString(home.resolve("runner.c"), "int main(void) { return 0; }");
