@@ -8,17 +8,20 @@ import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.OutputFunctions;
 import org.farkas.exec.library.PlainOutput;
 import org.farkas.exec.library.RequiredArguments;
+import org.farkas.exec.memory.MemoryObject;
 import org.farkas.ir.Type;
 
 /** Calls of functions of the C library that have no model: what they require of their arguments. */
 final class UnmodelledCalls {
   private final Execution x;
   private final Pointers pointers;
+  private final AccessChecks checks;
   private final TextArguments texts;
 
   UnmodelledCalls(Execution x, Pointers pointers, AccessChecks checks) {
     this.x = x;
     this.pointers = pointers;
+    this.checks = checks;
     this.texts = new TextArguments(x, pointers, checks);
   }
 
@@ -26,8 +29,27 @@ final class UnmodelledCalls {
   void output(String name, Op.Call op) {
     requireArguments(name, op);
     requireOnlyOutput(name, op);
+    if (name.startsWith("fwrite") && x.concrete()) {
+      requireWrittenBytes(op.arguments());
+    }
     if (op.result() >= 0) {
       x.set(op.result(), 0, x.unknownResult(name, x.program.width(op.resultType())));
+    }
+  }
+
+  /** Only a run on given inputs knows how many bytes {@code fwrite} reads. */
+  private void requireWrittenBytes(int[] arguments) {
+    if (arguments.length < 3
+        || x.reference(arguments[1]) != null
+        || x.reference(arguments[2]) != null) {
+      return;
+    }
+    long size = x.bits(arguments[1]) * x.bits(arguments[2]);
+    pointers.resolve(arguments[0], false);
+    if (size != 0 && x.reference(arguments[0]) instanceof MemoryObject object) {
+      long tooMany = object.sizeBytes() + 1L;
+      checks.check(
+          x.bits(arguments[0]), object, size < 0 ? tooMany : Math.min(size, tooMany), false);
     }
   }
 
