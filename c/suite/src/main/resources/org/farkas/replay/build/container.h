@@ -1,7 +1,7 @@
 /*
  * The container of a child: no files, no network, no other processes, bounded memory and time.
  *
- * seccomp lets through what a computing process needs and answers everything else with EPERM. Some
+ * seccomp lets through what a computing process needs and answers everything else with an error. Some
  * kernels have no Landlock, so the filter alone must deny files, sockets and signals to others.
  * Landlock is a second barrier: it takes away every file (an empty rule set), TCP from version 4,
  * and signals to processes outside from version 6.
@@ -107,10 +107,20 @@ static uint32_t farkas_allowed_calls[] = {
 /* Signals may be sent to oneself; the first argument is the process (or thread, the same here). */
 static const uint32_t farkas_self_calls[] = {__NR_kill, __NR_tkill, __NR_tgkill};
 
+/* A test may pass these the empty path (sanitizer.h), so they fail as they do outside the container. */
+static const uint32_t farkas_path_calls[] = {
+#ifdef __i386__
+    __NR_openat, __NR_statx, __NR_fstatat64,
+#else
+    __NR_openat, __NR_statx, __NR_newfstatat,
+#endif
+};
+
 enum {
+  farkas_path_count = sizeof farkas_path_calls / sizeof *farkas_path_calls,
   farkas_allowed_count = sizeof farkas_allowed_calls / sizeof *farkas_allowed_calls,
   farkas_self_count = sizeof farkas_self_calls / sizeof *farkas_self_calls,
-  farkas_filter_capacity = 48 + farkas_allowed_count * 4 + farkas_self_count * 7
+  farkas_filter_capacity = 48 + farkas_allowed_count * 4 + farkas_path_count * 2 + farkas_self_count * 7
 };
 
 static struct sock_filter farkas_filter[farkas_filter_capacity];
@@ -215,6 +225,12 @@ static void farkas_filter_build(void) {
 #ifdef __NR_fcntl64
   farkas_filter_refuse_owners(__NR_fcntl64);
 #endif
+#endif
+#ifndef FARKAS_SANITIZE
+  for (unsigned i = 0; i < farkas_path_count; i++) {
+    farkas_filter_add(farkas_equal, farkas_path_calls[i], 0, 1);
+    farkas_filter_add(farkas_give, SECCOMP_RET_ERRNO | 2 /* ENOENT */, 0, 0);
+  }
 #endif
   for (unsigned i = 0; i < farkas_self_count; i++) {
     farkas_filter_add(farkas_equal, farkas_self_calls[i], 0, 6);

@@ -91,8 +91,8 @@ static int farkas_filter_denies(void) {
 #ifdef FARKAS_SANITIZE
   return 1; /* a refused call would end the process, and the plain build has tried them */
 #else
-  return farkas_call3(__NR_openat, -100, ".", 0 /* read */) == -1 /* EPERM */
-      && farkas_call3(__NR_socket, 1 /* local */, 1 /* stream */, 0) == -1
+  return farkas_call3(__NR_openat, -100, ".", 0 /* read */) == -2 /* ENOENT, which only the filter says */
+      && farkas_call3(__NR_socket, 1 /* local */, 1 /* stream */, 0) == -1 /* EPERM */
       && farkas_call2(__NR_kill, farkas_call0(__NR_getppid), 0 /* no signal */) == -1;
 #endif
 }
