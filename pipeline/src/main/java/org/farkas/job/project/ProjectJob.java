@@ -289,7 +289,7 @@ public final class ProjectJob {
                 .formatted(done.size() + 1, sources.size(), source.file()));
         QueuedFile file = queue.add(source.weight(), 0);
         done.add(
-            send(source, open(source, time, file), cluster, weight)
+            send(source, open(source, time, file), cluster, options.weightOfAskedTime(weight))
                 .thenApply(opened -> finish(source, opened, time, file))
                 .whenComplete((_, _) -> queue.close(file)));
         user.finished(source.file());

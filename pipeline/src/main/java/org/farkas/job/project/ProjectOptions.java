@@ -94,6 +94,17 @@ public record ProjectOptions(
                 totalMillis.getAsLong() - usedMillis));
   }
 
+  /**
+   * The tasks of a campaign divide the budget that the user gave by their weights. This adds a
+   * weight for the part that the driver has used, such as for a library search.
+   */
+  long weightOfAskedTime(long weightOfTasks) {
+    long left = totalMillis.orElse(0);
+    return 0 < left && left < askedMillis
+        ? (long) ((double) weightOfTasks * askedMillis / left)
+        : weightOfTasks;
+  }
+
   /** The same with another total budget. */
   public ProjectOptions withTotalMillis(long millis) {
     return new ProjectOptions(

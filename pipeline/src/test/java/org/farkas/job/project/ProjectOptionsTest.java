@@ -14,23 +14,31 @@ import org.junit.jupiter.api.Test;
 class ProjectOptionsTest {
   private final List<String> notes = new ArrayList<>();
 
-  private long left(long fixedMillis, boolean deterministic) {
+  private static ProjectOptions threeMinutes(boolean deterministic) {
     return new ProjectOptions(
-            Path.of("out"),
-            "mcdc",
-            OptionalLong.of(180_000),
-            180_000,
-            2,
-            deterministic,
-            SuitePolicy.of(Settings.NONE, List.of()),
-            false,
-            List.of(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty())
-        .after(fixedMillis, notes::add)
-        .totalMillis()
-        .orElseThrow();
+        Path.of("out"),
+        "mcdc",
+        OptionalLong.of(180_000),
+        180_000,
+        2,
+        deterministic,
+        SuitePolicy.of(Settings.NONE, List.of()),
+        false,
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private long left(long fixedMillis, boolean deterministic) {
+    return threeMinutes(deterministic).after(fixedMillis, notes::add).totalMillis().orElseThrow();
+  }
+
+  @Test
+  void theTasksOfACampaignShareWhatTheLibrarySearchLeaves() {
+    assertThat(threeMinutes(false).weightOfAskedTime(100)).isEqualTo(100);
+    assertThat(threeMinutes(false).without(90_000, false).weightOfAskedTime(100)).isEqualTo(200);
+    assertThat(threeMinutes(true).without(90_000, false).weightOfAskedTime(100)).isEqualTo(100);
   }
 
   @Test

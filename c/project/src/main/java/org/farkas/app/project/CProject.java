@@ -309,9 +309,7 @@ public final class CProject implements Project, AutoCloseable {
                             modules.getFirst().options().general().criterion()))
             .map(it -> new MeasuredModules(this, it.models()));
     ProjectOptions left =
-        given.cluster().isPresent()
-            ? given
-            : given.without(whole.nowMillis() - startMillis, hasResults());
+        given.without(whole.nowMillis() - startMillis, hasResults() && given.cluster().isEmpty());
     order = ModuleOrder.of(modules, layout, left);
     ProjectJob.Outcome outcome = new ProjectJob(this, left, user, whole).run();
     ExitStatus status = outcome.status().and(header);
