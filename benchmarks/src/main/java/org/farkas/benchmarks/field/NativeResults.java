@@ -34,11 +34,12 @@ public record NativeResults(Path project, Path out, JsonNode summary) {
         .findFirst();
   }
 
-  /** Returns all delivered suites. */
+  /** Returns all delivered suites. A library without tests has none. */
   public List<Suite> suites() {
     return Stream.of("libraries", "files")
         .flatMap(it -> summary.path(it).valueStream())
         .filter(module -> module.hasNonNull("suite"))
+        .filter(module -> !module.has("blockingType") || !module.path("passed").isEmpty())
         .map(module -> new Suite(out.resolve(module.path("suite").asText())))
         .distinct()
         .toList();
