@@ -49,6 +49,8 @@ public enum Language {
      * which is linked. Its containers keep their elements in heap blocks of variable size.
      */
     CLASS_LIBRARY(CPP),
+    /** {@code --instantiate} is supported. */
+    TEMPLATES(CPP),
     /** Any call without a model may throw or call back. */
     EXCEPTIONS(CPP),
     /** A build takes seconds, so that time and further builds are rationed. */

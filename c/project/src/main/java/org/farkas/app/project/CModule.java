@@ -58,6 +58,8 @@ final class CModule implements Project.Source {
   final EarlierRun earlier;
   private volatile ModuleScope scope = new ModuleScope(List.of(), Map.of(), List.of());
 
+  private volatile boolean postponed;
+
   /** Stubs that {@code --callees auto} would replace in functions with uncovered targets. */
   private volatile List<String> obstructingStubs = List.of();
 
@@ -113,7 +115,15 @@ final class CModule implements Project.Source {
 
   /** Whether library tests cover all of a file that has no suite of its own. */
   private boolean needsNoSearch() {
-    return project.measured.filter(it -> isNew() && it.isComplete(source.file())).isPresent();
+    return project.measured.filter(it -> isNew() && it.isComplete(source.file())).isPresent()
+        && requestedInstances().isEmpty();
+  }
+
+  /** The values of {@code --instantiate}, which only a search of the file itself can satisfy. */
+  private List<String> requestedInstances() {
+    return Language.of(source.file()).has(Language.Trait.TEMPLATES)
+        ? options().general().source().entries().cpp().instantiate()
+        : List.of();
   }
 
   /** What library tests leave of it, if they have measured it. */
@@ -125,8 +135,16 @@ final class CModule implements Project.Source {
   public Optional<Project.Done> unopened() {
     Optional<ModuleReport> report =
         project.measured.flatMap(it -> it.of(source.file(), source.name()));
-    report.ifPresent(_ -> scope = new ModuleScope(List.of(file()), Map.of(), List.of()));
+    if (report.isPresent()) {
+      scope = new ModuleScope(List.of(file()), Map.of(), List.of());
+      postponed = !requestedInstances().isEmpty();
+    }
     return report.map(it -> ModuleStore.done(it, ExitStatus.DECIDED));
+  }
+
+  /** Whether a later run must tell which values of {@code --instantiate} it uses. */
+  boolean hasPostponedRequests() {
+    return postponed;
   }
 
   /** Only a file with a suite counts, because its flags can be read. */

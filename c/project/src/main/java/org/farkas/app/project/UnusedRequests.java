@@ -39,6 +39,9 @@ final class UnusedRequests {
    * been read.
    */
   static List<DiagnosticException> of(List<CModule> modules) {
+    if (modules.stream().anyMatch(CModule::hasPostponedRequests)) {
+      return List.of();
+    }
     Set<String> values = new LinkedHashSet<>();
     Map<String, String> obstacles = new HashMap<>();
     for (CModule each : modules) {
