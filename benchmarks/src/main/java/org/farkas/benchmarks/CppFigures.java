@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.report.json.ResultReader;
 import org.jspecify.annotations.NullMarked;
@@ -164,23 +165,43 @@ public final class CppFigures {
     return output.lines().filter(each -> each.startsWith(start)).count();
   }
 
-  /** An oracle is part of the tests; it runs from its source. */
+  /** An oracle is part of the tests, and so is compiled here, with its generator of programs. */
   private String oracle(String module, String name, int seeds) throws Exception {
+    Path programs = Path.of(System.getProperty("java.home"), "bin");
+    String classPath = System.getProperty("java.class.path");
+    Path classes = Files.createTempDirectory(scratch, "oracle");
+    Path sources = root.resolve(module + "/src/test/java");
+    Measured compiled =
+        Measured.timed(
+            List.of(
+                programs.resolve("javac").toString(),
+                "-proc:none",
+                "-d",
+                classes.toString(),
+                "-cp",
+                classPath,
+                "-sourcepath",
+                Stream.of("c/program", "c/machine", "c/app")
+                    .map(each -> root.resolve(each + "/src/test/java").toString())
+                    .collect(Collectors.joining(":")),
+                sources.resolve("org/farkas/oracle/" + name + ".java").toString()),
+            scratch);
+    if (compiled.exit() != 0) {
+      throw new IOException("%s does not compile: %s".formatted(name, compiled.output()));
+    }
     List<String> command =
-        new ArrayList<>(
-            List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-    command.addAll(
         List.of(
+            programs.resolve("java").toString(),
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "--enable-native-access=ALL-UNNAMED",
             "-Dorg.bytedeco.javacpp.nopointergc=true",
             "-cp",
-            System.getProperty("java.class.path"),
-            root.resolve(module + "/src/test/java/org/farkas/oracle/" + name + ".java").toString(),
+            classes + ":" + classPath,
+            "org.farkas.oracle." + name,
             Integer.toString(seeds),
             scratch.toString(),
-            root.resolve("farkas").toString()));
+            root.resolve("farkas").toString());
     Measured run = Measured.timed(command, scratch).decided();
     System.err.print(run.output());
     return run.output();

@@ -3,9 +3,11 @@ package org.farkas.cli.cpp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.farkas.cli.CommandLineFixture;
+import org.farkas.cli.fixtures.Programs;
 import org.farkas.oracle.CppVerdictOracle;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,5 +21,14 @@ class CppVerdictOracleTest extends CommandLineFixture {
 
     assertThat(verdicts.wrong()).isEmpty();
     assertThat(verdicts.infeasible()).as(said()).isNotEmpty();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void theBenchmarkCompilesAndRunsBothOracles() throws Exception {
+    String benchmark = Programs.CHECKOUT.resolve("benchmarks/cpp").toString();
+
+    assertThat(Programs.run(folder, benchmark, "--only=none", "--hierarchies=1", "--states=1"))
+        .contains("finds 0 differences on 1 hierarchies", "Native runs take 0 of");
   }
 }
