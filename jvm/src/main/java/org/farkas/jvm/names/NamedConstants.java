@@ -117,19 +117,6 @@ public final class NamedConstants {
         .findFirst();
   }
 
-  /** The constant in a condition that compares a variable with a value. */
-  public Optional<Constant> inCondition(MethodFacts method, String variable, String literal) {
-    return constants.stream()
-        .filter(each -> written(each.value).equals(literal))
-        .findFirst()
-        .flatMap(
-            each ->
-                choose(
-                    each.value,
-                    comparedWith(variable, goal -> goal.method().equals(method)),
-                    variable));
-  }
-
   /** The constant for what a method returns, or a field holds. */
   public Optional<Constant> forResult(Operation operation, Object value) {
     return constants.stream().noneMatch(each -> each.value.equals(value))

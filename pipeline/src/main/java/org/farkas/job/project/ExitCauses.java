@@ -56,7 +56,7 @@ final class ExitCauses {
     if (!report.changes().stream().allMatch(ModuleReport.Change::edited)) {
       advice.add(
           checks
-              ? "If the change is intended, run farkas generate --accept."
+              ? "If the change is intended, repeat your farkas generate command with --accept."
               : "If the change is intended, use --accept.");
     }
   }

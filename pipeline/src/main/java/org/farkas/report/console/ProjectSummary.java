@@ -369,8 +369,8 @@ public final class ProjectSummary {
             .map(each -> review(each, "if it still holds, write"))
             .toList());
     lists.list(
-        "Justifications without a hash (a new output folder does not show that their code has"
-            + " changed)",
+        "Justifications without a hash (add it, so that every clone notices when their code"
+            + " changes)",
         all.stream()
             .filter(each -> !each.needsReview() && !each.statesHash() && !each.hash().isEmpty())
             .map(each -> review(each, "add"))
