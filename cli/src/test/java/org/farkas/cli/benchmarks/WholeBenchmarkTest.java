@@ -53,7 +53,7 @@ class WholeBenchmarkTest {
         .containsPattern("acme/pair . 50.0 % \\(2 of 4\\) . 1 of 1 . [\\d.]+ . 0 ")
         .contains("| acme/pair | yes | 3 |")
         .containsPattern("peak MiB .\\s.*\\s. acme/pair . \\d+ . [1-9]\\d* . [1-9]\\d+ ")
-        .containsPattern("acme/pair . [2-9] . 0 . 0 . 0 . [1-9] . 0 . 0 ");
+        .containsPattern("acme/pair . [2-9] . 0 . 0 . 0 . 0 . [1-9] . 0 . 0 ");
   }
 
   @Test

@@ -89,9 +89,8 @@ class CppLinkingTest extends ProjectFixture {
     assertThat(runFast("--callees=real", "--include=a.cpp", "--exclude=*.hpp")).as(said()).isZero();
     assertThat(said()).doesNotContain("mismatch");
     assertThat(project().at("/targets/infeasible").asInt()).isOne();
-    assertThat(text("farkas-out/tests/test_a.cpp"))
-        .containsPattern("returns_0_for_12\\(\\) \\{ CASE_OF_fits_\\w+\\(0, 12, 0\\)")
-        .contains("EXPECT_EQ(fits(ARGUMENT), EXPECTED)", "port_read(", "-x c ../../clamp.c")
+    assertThat(withHeader("farkas-out/tests/test_a.cpp"))
+        .contains("EXPECT_EQ(fits(12), ", "port_read(", "-x c ../../clamp.c")
         .doesNotContain("Box::area", " sense() {");
     moveCheckout();
     assertThat(shell("make -C farkas-out/tests test CFLAGS=-O2")).isZero();

@@ -71,6 +71,6 @@ class CppProjectTest extends ProjectFixture {
 
     edit("pump.cpp", "level_ = 2", "level_ = 3");
     assertThat(run("--framework", "plain")).isNotZero();
-    assertThat(said()).contains("Changed behaviour", "level() == 2");
+    assertThat(said()).contains("Changed behaviour", "object.level() is 3, expected 2");
   }
 }

@@ -56,7 +56,7 @@ class CppStyleTest extends CppFixture {
     assertThat(generate(text, options)).as(said()).isLessThan(2);
     assertThat(words()).doesNotContain("left out");
     String suite = Files.readString(results().resolve("tests/test_unit.cpp"));
-    return suite.substring(suite.indexOf("#undef main"));
+    return suite.substring(suite.indexOf("#include \"test_unit.h\""));
   }
 
   @Test

@@ -60,7 +60,7 @@ class LinkedCalleesTest extends ProjectFixture {
         .isZero();
 
     assertThat(project().at("/targets/infeasible").asInt()).isOne();
-    assertThat(text("farkas-out/tests/test_a.c"))
+    assertThat(withHeader("farkas-out/tests/test_a.c"))
         .contains("box_new(77)", "int transmit(", "int mode(")
         .doesNotContain("int clamp(", "port_write", "only_in_unused_code");
     moveCheckout();
@@ -93,7 +93,7 @@ class LinkedCalleesTest extends ProjectFixture {
     assertThat(said()).contains("these callees are stubs, because tests then cover more: box_add");
     assertThat(project().at("/targets/infeasible").asInt()).isOne();
     assertThat(searched()).containsExactly("add", "limit");
-    assertThat(text("farkas-out/tests/test_a.c"))
+    assertThat(withHeader("farkas-out/tests/test_a.c"))
         .contains("Stub for box_add()")
         .doesNotContain("int clamp(");
     assertThat(shell("make -C farkas-out/tests test")).isZero();

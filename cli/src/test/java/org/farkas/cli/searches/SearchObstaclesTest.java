@@ -25,7 +25,7 @@ class SearchObstaclesTest extends CommandLineFixture {
         int stubbed(const char s[40]) {
           unsigned n = 0; int v = 0;
           MANY_PATHS
-          fill(1, &v);
+          fill(1, &v, 0);
           if (v == 7) return 1;
           return n;
         }

@@ -65,7 +65,7 @@ class ReceivedCallbacksTest extends ProjectFixture {
     assertThat(said())
         .contains("100.0 % of all targets")
         .doesNotContain("direct call", "door.cpp:30");
-    assertThat(text("farkas-out/tests/test_door.cpp"))
+    assertThat(withHeader("farkas-out/tests/test_door.cpp"))
         .contains(
             "invoke_on_handler(/*number=*/0, 4711)",
             "invoke_watch_changed(230);",

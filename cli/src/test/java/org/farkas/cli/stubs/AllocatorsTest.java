@@ -32,7 +32,7 @@ class AllocatorsTest extends ProjectFixture {
     assertThat(run("--strengthen=off")).as(said()).isZero();
 
     assertThat(said()).contains("has the name 'obtian'").doesNotContain("'obtain'");
-    assertThat(text("farkas-out/tests/test_a.c")).contains("malloc(");
+    assertThat(withHeader("farkas-out/tests/test_a.c")).contains("return farkas_malloc(n);");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
   }
 

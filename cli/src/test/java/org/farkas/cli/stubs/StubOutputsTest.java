@@ -66,12 +66,12 @@ class StubOutputsTest extends CommandLineFixture {
         """
         static int level[4];
         int query(int id, ...);
-        int f(int id) { unsigned slot; if (query(id, &slot) != 0) return -1; return level[slot]; }
+        int f(int id) { unsigned slot; if (query(id, &slot, 0) != 0) return -1; return level[slot]; }
         """;
 
     assertThat(generate(text, "--function", "f", "--budget", "2s")).as(said()).isZero();
 
-    assertThat(notInSuite(result("f"))).containsExactly("query(id, &slot) != 0 false");
+    assertThat(notInSuite(result("f"))).containsExactly("query(id, &slot, 0) != 0 false");
     assertThat(said()).contains("a read of memory that the stub of query() does not write");
     assertThat(SanitizedRun.failureOf(results().resolve("f"), folder)).isEmpty();
   }

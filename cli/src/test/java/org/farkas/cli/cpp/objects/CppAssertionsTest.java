@@ -314,7 +314,9 @@ class CppAssertionsTest extends CppFixture {
         """;
     generated(text, "--strengthen", "off", "--", "-std=c++11");
 
-    assertThat(Files.readString(results().resolve("tests/test_unit.cpp")))
+    assertThat(
+            Files.readString(results().resolve("tests/test_unit.h"))
+                + Files.readString(results().resolve("tests/test_unit.cpp")))
         .contains("farkas_set_up_limits(limits);")
         .containsOnlyOnce("FARKAS_FILL(limits.table, ")
         .doesNotContain("not compared");
