@@ -37,7 +37,7 @@ final class ProjectTexts {
       Pattern.compile("(.*/)?(CMakeLists\\.txt|meson\\.build|(GNUm|M|m)akefile(\\.am)?)");
   private static final Pattern INSTALLS =
       Pattern.compile(
-          "(?i)(?:install\\s*\\(\\s*FILES|PUBLIC_HEADERS?|install_headers)[^)]*+|(?:include_HEADERS|\\$\\(INSTALL).*+");
+          "(?i)(?:install\\s*\\(\\s*FILES|PUBLIC_HEADERS?+(?!})|install_headers)[^)]*+|(?:include_HEADERS|\\$\\(INSTALL).*+");
   private static final Pattern VARIABLE = Pattern.compile("\\$[({](\\w++)");
   private static final String ASSIGNMENT =
       "(?m)\\b(?i:set\\s*\\(|list\\s*\\(\\s*APPEND)\\s*NAME\\s[^)]*+|^\\h*NAME\\h*[:+?]?=.*+";
