@@ -90,7 +90,7 @@ class CppLinkingTest extends ProjectFixture {
     assertThat(said()).doesNotContain("mismatch");
     assertThat(project().at("/targets/infeasible").asInt()).isOne();
     assertThat(withHeader("farkas-out/tests/test_a.cpp"))
-        .contains("EXPECT_EQ(fits(12), ", "port_read(", "-x c ../../clamp.c")
+        .contains("EXPECT_EQ(fits(12), 0);", "port_read(", "-x c ../../clamp.c")
         .doesNotContain("Box::area", " sense() {");
     moveCheckout();
     assertThat(shell("make -C farkas-out/tests test CFLAGS=-O2")).isZero();
