@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import org.farkas.jvm.agent.ambient.AmbientReads;
 import org.farkas.jvm.agent.ambient.Decisions;
 import org.farkas.jvm.agent.container.Container;
+import org.farkas.jvm.agent.inputs.ThreadPace;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -117,6 +118,7 @@ public final class Guards {
 
   /** Called on each method entry and backward jump. */
   public static void tick() {
+    ThreadPace.tick(RUNNER);
     if (--fuel < 0) {
       if (Thread.currentThread() != RUNNER) {
         throw stop(StopReasons.THREAD);

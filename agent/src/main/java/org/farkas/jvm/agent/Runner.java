@@ -17,6 +17,7 @@ import org.farkas.jvm.agent.fakes.Fake;
 import org.farkas.jvm.agent.inputs.Futures;
 import org.farkas.jvm.agent.inputs.Printed;
 import org.farkas.jvm.agent.inputs.TestFiles;
+import org.farkas.jvm.agent.inputs.ThreadPace;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +143,11 @@ final class Runner {
     fakes.enter(index);
     Watchdog.enterCall(index);
     invoker.resetOf(call).ifPresent(resets::add);
+    long handedOver = Futures.handedOver();
     results[index] = invoker.invoke(call, arguments, fakes);
+    if (Futures.handedOver() > handedOver) {
+      ThreadPace.handedOver(this::startedThreadRuns);
+    }
     present.set(index, results[index] != null && !(results[index] instanceof Fake));
     telling.set(
         index,
@@ -189,6 +194,7 @@ final class Runner {
   /** Ends the run. */
   @SuppressWarnings("ThreadPriorityCheck") // the watchdog would take sleeping for the subject's
   Result finish() {
+    ThreadPace.finish(this::startedThreadRuns);
     while (Guards.stopped() == null && startedThreadRuns()) {
       Thread.yield(); // until it ends, waits like an idle executor, or runs out of fuel
     }

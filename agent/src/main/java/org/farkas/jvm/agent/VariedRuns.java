@@ -18,13 +18,16 @@ import org.farkas.jvm.agent.ambient.AmbientReads;
 import org.farkas.jvm.agent.ambient.AmbientReads.Source;
 import org.farkas.jvm.agent.ambient.Decisions;
 import org.farkas.jvm.agent.ambient.Variant;
+import org.farkas.jvm.agent.inputs.Futures;
+import org.farkas.jvm.agent.inputs.ThreadPace;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Answers a {@link Variation} in up to three stages. A run that reads nothing is not repeated. One
  * that reads is repeated with {@link Variant#extremes}, which is enough for a value that is only
- * stored or printed. One that also compares a time or a draw gets the {@link Variant#sweep}.
+ * stored or printed. One that also compares a time or a draw gets the {@link Variant#sweep}. A
+ * candidate that hands work to another thread is also repeated with each {@link ThreadPace}.
  */
 @NullMarked
 final class VariedRuns {
@@ -54,7 +57,12 @@ final class VariedRuns {
   }
 
   Variation.Outcome of(Record request, long millis) throws IOException {
+    long handedOver = Futures.handedOver();
     Run plain = run(request, null, loader);
+    List<Run> paced =
+        request instanceof Messages.Run && Futures.handedOver() > handedOver
+            ? List.of(paced(request, ThreadPace.EARLY), paced(request, ThreadPace.LATE))
+            : List.of();
     Set<Source> statics = AmbientReads.readByInitialisers();
     boolean jdkStatics = statics.remove(Source.JDK_DATA);
     // Only a compiled test restores the static state in any loader.
@@ -81,7 +89,10 @@ final class VariedRuns {
       }
     }
     return new Variation.Outcome(
-        Stream.of(List.of(plain), fresh, varied).flatMap(List::stream).map(Run::result).toList(),
+        Stream.of(List.of(plain), paced, fresh, varied)
+            .flatMap(List::stream)
+            .map(Run::result)
+            .toList(),
         unsteady,
         parts(plain, Decisions.Part::readsJdkData),
         jdkStatics);
@@ -206,6 +217,15 @@ final class VariedRuns {
     Run run = run(request, variant, fresh);
     End end = run.result().end();
     return end == End.STOPPED || end == End.INVALID ? run(request, variant, loader) : run;
+  }
+
+  private Run paced(Record request, ThreadPace pace) {
+    pace.begin();
+    try {
+      return run(request, null, loader);
+    } finally {
+      ThreadPace.FREE.begin();
+    }
   }
 
   private Run run(Record request, @Nullable Variant variant, SubjectLoader classes) {

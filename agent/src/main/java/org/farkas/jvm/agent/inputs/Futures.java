@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ public final class Futures {
       Pattern.compile(
           "java/util/concurrent/(\\w*(Future|Task)\\w*\\.(get|join)|\\w+\\.await\\w*)|java/lang/Thread\\.join");
 
+  private static final AtomicLong HANDED_OVER = new AtomicLong();
+
   private static volatile boolean pending;
 
   private Futures() {}
@@ -51,6 +54,14 @@ public final class Futures {
   /** Called before such a call. */
   public static void setPending(boolean now) {
     pending = now;
+    if (now) {
+      HANDED_OVER.incrementAndGet();
+    }
+  }
+
+  /** How often the project's code has handed work over in this JVM. */
+  public static long handedOver() {
+    return HANDED_OVER.get();
   }
 
   /** Whether work is pending. The next run starts without any. */
@@ -72,6 +83,7 @@ public final class Futures {
     if (result instanceof Future<?> future
         && result.getClass().getModule().isNamed()
         && (always || MISSES.getOrDefault(method, 0) < MAX_MISSES)) {
+      ThreadPace.release();
       long start = System.nanoTime();
       while (!isDone(future) && System.nanoTime() - start < MAX_WAIT_NANOS) {
         Thread.yield();
