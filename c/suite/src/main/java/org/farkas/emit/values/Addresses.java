@@ -133,7 +133,7 @@ public final class Addresses {
     }
     boolean fits =
         wanted.pointee() instanceof CType.Function type
-            && (StubNames.isPointerStub(irName)
+            && (StubNames.all(type).contains(irName)
                 || source
                     .function(irName)
                     .map(FunctionInfo::type)
