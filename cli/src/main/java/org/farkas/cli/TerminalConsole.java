@@ -22,7 +22,7 @@ import org.farkas.job.UserInterface;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.report.Report;
 import org.farkas.report.console.ProgressDisplay;
-import org.farkas.report.console.ProjectSummary;
+import org.farkas.report.console.RequirementSummary;
 import org.farkas.report.console.Style;
 import org.farkas.report.console.Summary;
 import org.farkas.schedule.Progress;
@@ -117,7 +117,7 @@ public final class TerminalConsole implements UserInterface {
 
   /** Ends a run whose units have had their summaries. */
   ExitStatus unitsDone(ProjectJob.Outcome outcome) {
-    print(ProjectSummary.ofRequirements(outcome.report(), style));
+    print(RequirementSummary.of(outcome.report(), style));
     return outcome.status();
   }
 

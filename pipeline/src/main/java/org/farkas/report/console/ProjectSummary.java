@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ShortList;
 import org.farkas.criteria.catalog.MutationCriterion;
-import org.farkas.report.AppliedJustification;
 import org.farkas.report.ExistingTestRun;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
@@ -59,14 +58,6 @@ public final class ProjectSummary {
     return new ProjectSummary(report, true, allFindings, style).write(folder, millis);
   }
 
-  /** Only the lines about justifications, and whether the requirements are met. */
-  public static String ofRequirements(ProjectReport report, Style style) {
-    ProjectSummary summary = new ProjectSummary(report, false, false, style);
-    summary.reviews();
-    summary.requirements();
-    return summary.out.toString();
-  }
-
   private String write(Path folder, long millis) {
     GapSummary gaps = new GapSummary(report, folder, millis, lists);
     gaps.losses();
@@ -74,9 +65,7 @@ public final class ProjectSummary {
     total(millis);
     out.append(BuildText.of(report.build(), style));
     lists(gaps);
-    reviews();
-    requirements();
-    return out.toString();
+    return out + RequirementSummary.of(report, style);
   }
 
   /** For Java, feasibility is shown only if a branch is dead. */
@@ -358,47 +347,6 @@ public final class ProjectSummary {
     return java && !finding.test().isEmpty()
         ? fault + style.wrap("Shown by " + finding.test() + ".", "      ", "      ")
         : fault;
-  }
-
-  private void reviews() {
-    List<AppliedJustification> all = report.justifications();
-    lists.list(
-        style.attention("Justifications to review") + " (their code has changed)",
-        all.stream()
-            .filter(AppliedJustification::needsReview)
-            .map(each -> review(each, "if it still holds, write"))
-            .toList());
-    lists.list(
-        "Justifications without a hash (add it, so that every clone notices when their code"
-            + " changes)",
-        all.stream()
-            .filter(each -> !each.needsReview() && !each.statesHash() && !each.hash().isEmpty())
-            .map(each -> review(each, "add"))
-            .toList());
-  }
-
-  private static String review(AppliedJustification each, String action) {
-    return Printable.line(
-        "%s: %s: %s `%s`".formatted(each.where(), each.subject(), action, each.mark()));
-  }
-
-  private void requirements() {
-    if (!report.requirements().isEmpty()) {
-      line("");
-    }
-    for (ProjectReport.Requirement each : report.requirements()) {
-      line(
-          "Required %s %s %%%s, reached %s %%: %s"
-              .formatted(
-                  each.criterion(),
-                  each.percent().toPlainString(),
-                  each.existingOnly() ? " by existing tests" : "",
-                  report.reached(each).toPlainString(),
-                  report.meets(each)
-                      ? style.good("met")
-                      : style.bad("not met")
-                          + report.obstacle().map(why -> ", because " + why).orElse("")));
-    }
   }
 
   private void line(String text) {

@@ -31,7 +31,6 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Activity;
 import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
-import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.project.Parcel;
@@ -196,16 +195,6 @@ final class CModule implements Project.Source {
     return earlier.unchanged(options, earlier.settings(options)).isEmpty();
   }
 
-  /** Reads it without the project's other files. */
-  boolean hasFunctions() {
-    ModuleOptions options = options();
-    Optional<ClangEngine> engine =
-        withFunctions(
-            () -> ClangEngine.open(request(options).program().request(layout.root(), options)));
-    engine.ifPresent(ClangEngine::close);
-    return engine.isPresent();
-  }
-
   /** Takes what an executor answers to its {@link ModuleRequest#program}. */
   void take(Supplier<String> read) {
     answer = Optional.of(read);
@@ -258,7 +247,8 @@ final class CModule implements Project.Source {
   private Read read(ModuleOptions given) {
     ModuleOptions options = given.only(claimable());
     try (var _ = Activity.READING.start()) {
-      return new Read(options, ModuleState.hashes(List.of(file()), layout.root()), linked(options));
+      return new Read(
+          options, ModuleState.hashes(List.of(file()), layout.root()), request(options).open());
     }
   }
 
@@ -306,7 +296,7 @@ final class CModule implements Project.Source {
     Optional<ReadTask.Result> found =
         answer
             .flatMap(each -> ClusterReading.result(each, ReadTask.Result.class))
-            .or(() -> linked(options).map(module -> readHere(module, options)));
+            .or(() -> request(options).open().map(module -> readHere(module, options)));
     if (found.isEmpty()) {
       return withoutFunctions();
     }
@@ -351,22 +341,6 @@ final class CModule implements Project.Source {
   private ReadTask.Result readHere(LinkedFiles.Opened module, ModuleOptions options) {
     try (module) {
       return ReadTask.Result.of(module, options, layout.root(), UnaryOperator.identity());
-    }
-  }
-
-  private Optional<LinkedFiles.Opened> linked(ModuleOptions options) {
-    return withFunctions(() -> project.linked.open(request(options).program(), options));
-  }
-
-  /** Empty for a file without functions, such as a table or code that a macro turns off. */
-  private <T> Optional<T> withFunctions(Supplier<T> opener) {
-    try {
-      return Optional.of(opener.get());
-    } catch (DiagnosticException e) {
-      if (e.diagnostic().code().equals("no-functions") && project.chosen().size() > 1) {
-        return Optional.empty();
-      }
-      throw e;
     }
   }
 

@@ -39,7 +39,10 @@ final class ClusterReading {
     // Broken and empty files have no stored result, but alone they are no reason to start Spark.
     List<CModule> changed =
         stale.stream()
-            .dropWhile(each -> whole.cancelled() || !attempt(each::hasFunctions).orElse(false))
+            .dropWhile(
+                each ->
+                    whole.cancelled()
+                        || !attempt(() -> each.request().hasFunctions()).orElse(false))
             .toList();
     Map<CModule, Cluster.Query> queries = new LinkedHashMap<>();
     for (CModule module : changed) {

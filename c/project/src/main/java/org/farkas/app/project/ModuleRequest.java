@@ -6,11 +6,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.SourceRequest;
+import org.farkas.app.c.ClangEngine;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
@@ -19,6 +21,7 @@ import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.CommittedModule;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredEntries;
+import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.FlagPaths;
@@ -51,6 +54,31 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
                 : project.layout.root().resolve(source.file()),
             program.linked().stream().map(typed).toList())
         .withFlags(FlagPaths.rebased(program.flags(), project.layout.root(), here));
+  }
+
+  /** Reads it with the files that it is linked with. Empty if it has no functions. */
+  Optional<LinkedFiles.Opened> open() {
+    return withFunctions(() -> project.linked.open(program(), options));
+  }
+
+  /** Reads it without the project's other files. */
+  boolean hasFunctions() {
+    Optional<ClangEngine> engine =
+        withFunctions(() -> ClangEngine.open(program().request(project.layout.root(), options)));
+    engine.ifPresent(ClangEngine::close);
+    return engine.isPresent();
+  }
+
+  /** Empty for a file without functions, such as a table or code that a macro turns off. */
+  private <T> Optional<T> withFunctions(Supplier<T> opener) {
+    try {
+      return Optional.of(opener.get());
+    } catch (DiagnosticException e) {
+      if (e.diagnostic().code().equals("no-functions") && project.chosen().size() > 1) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   /** The module with the user's flags. */
