@@ -66,7 +66,7 @@ public final class CodeText {
   /** A call as a statement, arguments on further lines where they do not fit. */
   public CodeText call(String before, List<String> arguments, String after) {
     String flat = before + "(" + String.join(", ", arguments) + ")" + after;
-    if (indent() + OwnNames.width(flat) <= WIDTH) {
+    if (arguments.isEmpty() || indent() + OwnNames.width(flat) <= WIDTH) {
       return line(flat);
     }
     StringBuilder text = new StringBuilder(before).append("(");

@@ -372,14 +372,20 @@ final class LibraryRun {
       return;
     }
     Draft printed = library.print(tests).laidOutLike(Optional.of(suite), /* keepsSource= */ false);
-    Set<String> lost = new HashSet<>(printed.text().tests());
+    // A fault in the printed text can hide its tests, and they must then count as lost.
+    Set<String> lost =
+        tests.keySet().stream().map("test_"::concat).collect(Collectors.toCollection(HashSet::new));
     Draft merged =
         suite.text().texts().isEmpty()
             ? printed
             : suite.merged(
                 printed,
                 new SuiteMerge.Request(
-                    Set.copyOf(lost), Set.of(), Map.of(), team.code(), SuiteMerge.Support.UPDATE));
+                    Set.copyOf(printed.text().tests()),
+                    Set.of(),
+                    Map.of(),
+                    team.code(),
+                    SuiteMerge.Support.UPDATE));
     NavigableMap<String, BitSet> passed = trial.run(merged).slots();
     if (passed.keySet().containsAll(slots.keySet())) {
       lost.removeAll(passed.keySet());
