@@ -1,12 +1,16 @@
 package org.farkas.app.project.library;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -21,6 +25,7 @@ import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFile;
+import org.farkas.library.engine.LibrarySearch;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.SwitchInfo;
@@ -120,6 +125,37 @@ final class LibraryRecord {
                         each ->
                             CompactScenario.read(each.scenario(), it.function().name()).stream()))
         .findFirst();
+  }
+
+  /** Some stored tests with today's results, by their names without the prefix. */
+  SequencedMap<String, LibraryTest> replayed(Set<String> names, LibrarySeeds seeds)
+      throws IOException {
+    List<String> known = names.stream().filter(it -> scenarioOf(it).isPresent()).sorted().toList();
+    Path engine = library.engine();
+    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
+    Map<String, LibraryTest> runs = new HashMap<>();
+    LibrarySearch.run(
+            engine,
+            library.api(),
+            seeds.replay(known.stream().flatMap(it -> scenarioOf(it).stream()).toList()))
+        .tests()
+        .forEach(it -> runs.put(callsOf(it.scenario()), it));
+    for (String name : known) {
+      Optional.ofNullable(runs.get(callsOf(scenarioOf(name).orElseThrow())))
+          .map(it -> it.about(functionOf(name).orElseThrow()))
+          .filter(LibraryTest::checksSomething)
+          .ifPresent(it -> tests.put(name.replaceFirst("^test_", ""), it));
+    }
+    return tests;
+  }
+
+  /** Whether a result has a variable depends on its checks. */
+  private static String callsOf(Scenario scenario) {
+    return scenario.operations().stream()
+            .map(it -> it.name() + it.overload() + it.times() + new TreeMap<>(it.arguments()))
+            .toList()
+        + ""
+        + new TreeMap<>(scenario.objects());
   }
 
   Stream<Scenario> scenarios() {

@@ -2,7 +2,6 @@ package org.farkas.app.project.library;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -239,23 +238,7 @@ final class LibraryRun {
    * pass now.
    */
   private Set<String> recordAgain(Set<String> names, LibrarySeeds seeds) throws IOException {
-    List<String> known =
-        names.stream().filter(it -> record.scenarioOf(it).isPresent()).sorted().toList();
-    Path engine = library.engine();
-    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
-    Map<String, LibraryTest> runs = new HashMap<>();
-    LibrarySearch.run(
-            engine,
-            library.api(),
-            seeds.replay(known.stream().flatMap(it -> record.scenarioOf(it).stream()).toList()))
-        .tests()
-        .forEach(it -> runs.put(callsOf(it.scenario()), it));
-    for (String name : known) {
-      Optional.ofNullable(runs.get(callsOf(record.scenarioOf(name).orElseThrow())))
-          .map(it -> it.about(record.functionOf(name).orElseThrow()))
-          .filter(LibraryTest::checksSomething)
-          .ifPresent(it -> tests.put(name.replaceFirst("^test_", ""), it));
-    }
+    SequencedMap<String, LibraryTest> tests = record.replayed(names, seeds);
     Draft printed = library.print(tests).laidOutLike(Optional.of(suite), /* keepsSource= */ false);
     Set<String> again = new HashSet<>(printed.text().tests());
     Draft merged =
@@ -275,15 +258,6 @@ final class LibraryRun {
     slots = passed;
     again.retainAll(passed.keySet());
     return again;
-  }
-
-  /** Whether a result has a variable depends on its checks. */
-  private static String callsOf(Scenario scenario) {
-    return scenario.operations().stream()
-            .map(it -> it.name() + it.overload() + it.times() + new TreeMap<>(it.arguments()))
-            .toList()
-        + ""
-        + new TreeMap<>(scenario.objects());
   }
 
   private BitSet open(BitSet some) {
