@@ -136,8 +136,8 @@ final class CModule implements Project.Source {
         project.measured.flatMap(it -> it.of(source.file(), source.name()));
     if (report.isPresent()) {
       scope = new ModuleScope(List.of(file()), Map.of(), List.of());
-      postponed = !requestedInstances().isEmpty();
     }
+    postponed = !requestedInstances().isEmpty();
     return report.map(it -> ModuleStore.done(it, ExitStatus.DECIDED));
   }
 
