@@ -43,12 +43,14 @@ public final class Externals {
 
   /**
    * The standard library without dates and chance; threads; and what compilers call. The search
-   * lets it open only the files that a test passes.
+   * lets it open only the files that a test passes. Of {@code std::filesystem}, only paths are
+   * harmless, since they are mere text.
    */
   private static final Pattern HARMLESS_IN_CPP =
       Pattern.compile(
           "(?!.*(stdio_filebuf|sys_open|filesystem|random_device|system_clock3now|futex|3w?cin$|6global|detach))"
               + "_Z(T[VIST]|GV|Thn\\d+_|Tv\\w+?_)?(NK?R?)?(S[tasiod]|9__gnu_cxx|10__cxxabiv1).*"
+              + "|_Z(T[VIS])?NK?St10filesystem(7__cxx11)?(4path|16filesystem_error|10hash_value).*"
               + "|_ZT[IS]P?K?[a-z]|_Z(n[wa]m|d[la]Pv).*|__(cxa|gxx)_\\w+|_Unwind_\\w+|__dynamic_cast|__dso_handle"
               + "|fopen(64)?|fclose|__libc_single_threaded|__once_proxy|nanosleep"
               + "|pthread_(create|join|self|equal|rwlock_(init|destroy|(rd|wr|un)lock)|mutex(attr)?_(init|destroy|settype|(try|un)?lock)|cond_(wait|signal|broadcast))");

@@ -39,6 +39,8 @@ record PublicInterface(
     String prototypes) {
   private static final Pattern CONSTANT =
       Pattern.compile("(?m)^\\h*#\\h*define\\h+([A-Z]\\w*)\\h+[-(~\\dA-Z][-+~()<|\\w\\h]*+$");
+  private static final Pattern MACRO_WITH_PARAMETERS =
+      Pattern.compile("(?m)^\\h*#\\h*define\\h+(\\w+)\\(");
 
   static PublicInterface of(List<LibraryFile> files, Set<String> installed, LibraryContext context)
       throws IOException {
@@ -193,6 +195,20 @@ record PublicInterface(
 
   /** The start of a file that calls it. */
   String preamble(UnaryOperator<Path> spelling, List<FunctionInfo> fixtures) {
-    return includes(headers, spelling) + prototypes + prototypes(fixtures);
+    return includes(headers, spelling) + undefinitions() + prototypes + prototypes(fixtures);
+  }
+
+  /** Removes the macros that hide functions of the same name, so that a test calls the function. */
+  private String undefinitions() {
+    Set<String> macros =
+        headers.stream()
+            .flatMap(it -> MACRO_WITH_PARAMETERS.matcher(code(it)).results())
+            .map(it -> it.group(1))
+            .collect(Collectors.toSet());
+    return functions.stream()
+        .map(FunctionInfo::spelling)
+        .filter(macros::contains)
+        .map("#undef %s\n"::formatted)
+        .collect(Collectors.joining());
   }
 }
