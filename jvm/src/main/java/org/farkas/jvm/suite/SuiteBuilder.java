@@ -173,7 +173,11 @@ public final class SuiteBuilder {
       List<TestCase> ofResults =
           ofProperties(() -> results.missingIn(properties.completed(first, it -> it)))
               .orElse(List.of());
-      plain = Stream.concat(first.stream(), stable.apply(ofResults).stream()).toList();
+      plain =
+          Stream.concat(
+                  first.stream(),
+                  stable.apply(ofResults).stream().filter(it -> !it.assertsNothing()))
+              .toList();
       trivial = plain.isEmpty() && !repeatable.isEmpty() && goals.targets().isEmpty();
       List<TestCase> strong =
           strengthening

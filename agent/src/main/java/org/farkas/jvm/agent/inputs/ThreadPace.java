@@ -21,7 +21,7 @@ public enum ThreadPace {
   /** A thread that was woken still looks idle for a moment. */
   private static final long WAKE_NANOS = 3_000_000;
 
-  private static final long MAX_WAIT_NANOS = 30_000_000;
+  private static final long MAX_WAIT_NANOS = 100_000_000;
 
   /** Not volatile, since every tick reads it. Handing work over publishes it. */
   private static ThreadPace current = FREE;
