@@ -39,6 +39,8 @@ final class Runner {
   /** Threads that this run starts have larger ids. */
   private final long lastThreadId = new Thread(() -> {}).threadId();
 
+  private final long earlierHandOvers = Futures.handedOver();
+
   /** The fuel of the parts of this run that have ended; each observer gets its own. */
   private long earlierTicks;
 
@@ -195,6 +197,9 @@ final class Runner {
   @SuppressWarnings("ThreadPriorityCheck") // the watchdog would take sleeping for the subject's
   Result finish() {
     ThreadPace.finish(this::startedThreadRuns);
+    if (Futures.handedOver() > earlierHandOvers) {
+      Futures.awaitCommonPool();
+    }
     while (Guards.stopped() == null && startedThreadRuns()) {
       Thread.yield(); // until it ends, waits like an idle executor, or runs out of fuel
     }

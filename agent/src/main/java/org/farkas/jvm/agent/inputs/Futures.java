@@ -3,8 +3,10 @@ package org.farkas.jvm.agent.inputs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -78,17 +80,27 @@ public final class Futures {
    * @param method that has returned it
    * @param always whether to wait even if the futures of that method seem never to complete
    */
-  @SuppressWarnings("ThreadPriorityCheck") // the watchdog would take sleeping for the subject's
   public static void await(@Nullable Object result, String method, boolean always) {
-    if (result instanceof Future<?> future
-        && result.getClass().getModule().isNamed()
-        && (always || MISSES.getOrDefault(method, 0) < MAX_MISSES)) {
+    if (result instanceof Future<?> future && result.getClass().getModule().isNamed()) {
       ThreadPace.release();
+      waitUntil(() -> isDone(future), method, always);
+    }
+  }
+
+  /** Waits a moment for the tasks of the common pool, whose coverage would go to the next run. */
+  public static void awaitCommonPool() {
+    waitUntil(ForkJoinPool.commonPool()::isQuiescent, "common pool", false);
+  }
+
+  @SuppressWarnings("ThreadPriorityCheck") // the watchdog would take sleeping for the subject's
+  private static void waitUntil(BooleanSupplier done, String subject, boolean always) {
+    int misses = MISSES.getOrDefault(subject, 0);
+    if (always || misses < MAX_MISSES) {
       long start = System.nanoTime();
-      while (!isDone(future) && System.nanoTime() - start < MAX_WAIT_NANOS) {
+      while (!done.getAsBoolean() && System.nanoTime() - start < MAX_WAIT_NANOS) {
         Thread.yield();
       }
-      MISSES.put(method, isDone(future) ? 0 : MISSES.getOrDefault(method, 0) + 1);
+      MISSES.put(subject, done.getAsBoolean() ? 0 : misses + 1);
     }
   }
 
