@@ -14,19 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A test asserts no result that depends on when another thread works. */
 class OtherThreadsTest extends SuiteFixture {
-  private static final String TALLY =
-      """
-      import java.util.concurrent.*;
-      import java.util.concurrent.atomic.*;
-      public class Unit {
-        private final AtomicInteger sum = new AtomicInteger();
-        private final CountDownLatch done = new CountDownLatch(1);
-        public void addLater() { Runnable work = () -> { sum.addAndGet(2); done.countDown(); }; %s; }
-        public int now() { return sum.get(); }
-        public int finished() throws Exception { done.await(); return sum.get(); }
-      }
-      """;
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -35,7 +22,19 @@ class OtherThreadsTest extends SuiteFixture {
         "Executors.newSingleThreadExecutor().execute(work)"
       })
   void theVariedRunsShowARaceUnlessTheCallWaits(String handOver) throws Exception {
-    unit(TALLY.formatted(handOver));
+    unit(
+        """
+        import java.util.concurrent.*;
+        import java.util.concurrent.atomic.*;
+        public class Unit {
+          private final AtomicInteger sum = new AtomicInteger();
+          private final CountDownLatch done = new CountDownLatch(1);
+          public void addLater() { Runnable work = () -> { sum.addAndGet(2); done.countDown(); }; %s; }
+          public int now() { return sum.get(); }
+          public int finished() throws Exception { done.await(); return sum.get(); }
+        }
+        """
+            .formatted(handOver));
 
     try (ChildJvm jvm = launcher(TestPlatform.of(classPath)).forCandidates(Environment.REHASHED)) {
       assertThat(resultsAfterAddLater(jvm, "finished")).containsOnly(2);
