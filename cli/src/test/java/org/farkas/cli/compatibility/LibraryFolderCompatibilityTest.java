@@ -1,0 +1,63 @@
+package org.farkas.cli.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.farkas.cli.fixtures.ProjectFixture;
+import org.farkas.cli.fixtures.StoredFiles;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
+import org.junit.jupiter.api.Test;
+
+/** The committed folders of commit ba59f508 keep their tests. See compatibility/README.md. */
+class LibraryFolderCompatibilityTest extends ProjectFixture {
+  private void copy(String project) throws IOException {
+    StoredFiles.copy(Path.of("src/test/resources/compatibility/ba59f508", project), root());
+  }
+
+  @Test
+  @InTier(Tier.FAST)
+  void c() throws Exception {
+    copy("c");
+    isKept("farkas-out/tests/test_tally_library.c", "sizeof(tally *)", "--require=mcdc=100");
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+
+    edit("tally.c", "t->sum += amount", "t->sum += amount / 2");
+    assertThat(check()).as(said()).isOne();
+    assertThat(said()).contains("tally_add_returns_0_for_2");
+  }
+
+  @Test
+  void cpp() throws Exception {
+    copy("cpp");
+    Tools.require(shell("pkg-config --exists gtest") == 0, "GoogleTest");
+    isKept("farkas-out/tests/test_meter_library.cpp", "Meter(7).level()", "--require=mcdc=100");
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+  }
+
+  @Test
+  void java() throws IOException {
+    copy("java");
+    isKept(
+        "src/test/java/shop/PostageFarkasTest.java",
+        "Postage.cents(7)",
+        "--require=branch=100",
+        "--install");
+  }
+
+  private void isKept(String suite, String edit, String... options) throws IOException {
+    String committed = text(suite);
+    assertThat(committed).contains(edit);
+
+    assertThat(check()).as(said()).isZero();
+    assertThat(said()).contains("reached 100.00 %: met");
+
+    String[] stored =
+        Stream.concat(Stream.of("--budget=1s"), Stream.of(options)).toArray(String[]::new);
+    assertThat(run(stored)).as(said()).isZero();
+    assertThat(text(suite)).isEqualTo(committed);
+  }
+}
