@@ -143,8 +143,6 @@
             <!-- crash recovery of libclang would take SIGSEGV away from the JVM -->
             <environmentVariables>
               <LIBCLANG_DISABLE_CRASH_RECOVERY>1</LIBCLANG_DISABLE_CRASH_RECOVERY>
-              <!-- most tests are about the suites of files; the others ask for library suites -->
-              <FARKAS_LIBRARY>off</FARKAS_LIBRARY>
             </environmentVariables>
             <!-- most tests are over before optimised code pays (see scripts/environment.sh) -->
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dorg.bytedeco.javacpp.nopointergc=true</argLine>

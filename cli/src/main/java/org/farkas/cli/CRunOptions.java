@@ -151,12 +151,8 @@ record CRunOptions(
   }
 
   private static LibraryOptions.Mode libraryMode(Settings settings) {
-    String mode =
-        settings
-            .find(Options.LIBRARY)
-            .orElse("off".equals(System.getenv("FARKAS_LIBRARY")) ? "" : "auto");
+    String mode = settings.find(Options.LIBRARY).orElse("auto");
     return switch (mode) {
-      case "" -> LibraryOptions.Mode.KEEP;
       case "auto" ->
           settings.has(Options.CALLEES) || settings.has(Options.STRATEGY)
               ? LibraryOptions.Mode.KEEP

@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.annotation.Annotation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.app.jvm.JavaInput;
 import org.farkas.base.Budget;
 import org.farkas.replay.store.StoredJson;
 import org.farkas.report.console.Style;
@@ -38,6 +40,7 @@ public abstract class CommandLineFixture {
 
   private final long mostMillis;
   private boolean unstrengthened;
+  private boolean withoutLibrarySearch;
 
   protected CommandLineFixture() {
     this(120_000);
@@ -54,14 +57,19 @@ public abstract class CommandLineFixture {
 
   @BeforeEach
   void readAnnotations(TestInfo test) {
-    unstrengthened =
-        getClass().isAnnotationPresent(Unstrengthened.class)
-            || test.getTestMethod().orElseThrow().isAnnotationPresent(Unstrengthened.class);
+    unstrengthened = has(test, Unstrengthened.class);
+    withoutLibrarySearch = has(test, WithoutLibrarySearch.class);
+  }
+
+  private boolean has(TestInfo test, Class<? extends Annotation> annotation) {
+    return getClass().isAnnotationPresent(annotation)
+        || test.getTestMethod().orElseThrow().isAnnotationPresent(annotation);
   }
 
   /**
    * Runs a command and returns its exit code. {@code generate} uses counted work, and otherwise has
-   * the defaults that users get, unless the test is {@link Unstrengthened}.
+   * the defaults that users get, unless the test is {@link Unstrengthened} or {@link
+   * WithoutLibrarySearch}.
    */
   protected int farkas(List<String> arguments) {
     List<String> counted = new ArrayList<>(arguments);
@@ -73,7 +81,19 @@ public abstract class CommandLineFixture {
         counted.add(1, "--strengthen=off");
       }
     }
+    if (withoutLibrarySearch && mayStartLibrarySearch(arguments)) {
+      counted.add(1, "--library=off");
+    }
     return farkasInRealTime(counted);
+  }
+
+  /** Whether a command is for C or C++, and leaves {@code --library} at its default. */
+  private static boolean mayStartLibrarySearch(List<String> arguments) {
+    int pathIndex = arguments.indexOf("diff") == 0 ? 2 : 1;
+    return arguments.size() > pathIndex
+        && arguments.getFirst().matches("generate|diff")
+        && arguments.stream().noneMatch(it -> it.matches("--(library|class)(=.*)?"))
+        && !JavaInput.isJava(Path.of(arguments.get(pathIndex)));
   }
 
   /** Runs a command as given. The caller may only assert what holds under any load. */

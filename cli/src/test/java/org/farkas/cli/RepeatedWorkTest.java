@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the compiler processes of a run. */
+@WithoutLibrarySearch
 class RepeatedWorkTest extends CommandLineFixture {
   private final StringWriter log = new StringWriter();
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** A run that was interrupted goes through the stages that it had not reached. */
+@WithoutLibrarySearch
 class ResumedRunTest extends CommandLineFixture {
   private static final String MIX =
       """

@@ -36,7 +36,6 @@ public record Topic(String title, String text, List<Entry> entries) {
               new Entry(
                   "FARKAS_JAVA_OPTS",
                   "Options for the JVM of Farkas, such as -Xmx8g or -Djava.io.tmpdir=DIR."),
-              new Entry("FARKAS_LIBRARY", "With off, only --library adds library suites."),
               new Entry("FARKAS_SPARK_HOME", "The folder with farkas-spark.jar and its jars."),
               new Entry(
                   "FARKAS_SPARK_SECRET",

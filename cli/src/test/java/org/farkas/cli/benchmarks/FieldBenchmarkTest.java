@@ -57,7 +57,7 @@ class FieldBenchmarkTest {
 
   @Test
   void aSuiteIsMeasuredWithoutFarkas() throws Exception {
-    assertThat(field("work", CHECKOUT.resolve("farkas")))
+    assertThat(field("work", withoutLibrarySearch()))
         .contains(
             "| acme/same | 5 of 5 | 0 of 1 | 3 of 4 | 3 of 3 | 3 of 3 | 1 of 1 |",
             "| all proofs | 1 | 0 | 0 |");
@@ -149,7 +149,7 @@ class FieldBenchmarkTest {
     Path baseline = Files.createDirectories(folder.resolve("baseline/acme/same/out"));
     Files.writeString(baseline.resolveSibling("generate.txt"), "");
     Files.writeString(baseline.resolve("project.json"), "{\"files\": [{\"tests\": 4}]}");
-    Path farkas = CHECKOUT.resolve("farkas");
+    Path farkas = withoutLibrarySearch();
     assertThat(field("work", farkas, "--existing", "--baseline=baseline", "--strengthen=off"))
         .containsPattern("acme/same . 3 of 5 . 5 of 5 . 1 of 4 . [\\d.]+ s / [\\d.]+ s")
         .contains("| acme/same | 2 of 4 | 2 of 4 | 4 | 0 |");
@@ -244,6 +244,16 @@ class FieldBenchmarkTest {
         "#include <stdlib.h>\n#include \"same.c\"\nint main(void) { " + body + " }\n");
     Files.writeString(
         project.resolve("field-tests.properties"), "build=cc test.c -o tests\ntest=./tests\n");
+  }
+
+  /** A launcher for the figures that are counted for the suite of one file. */
+  private Path withoutLibrarySearch() throws Exception {
+    return script(
+        """
+        [ "$1" != generate ] || set -- "$@" --library=off
+        exec '%s/farkas' "$@"
+        """
+            .formatted(CHECKOUT));
   }
 
   private Path script(String text) throws Exception {

@@ -48,7 +48,10 @@ class WholeBenchmarkTest {
   @Test
   void aFileThatFarkasSkipsCountsAsNotCovered() throws Exception {
     assertThat(
-            whole("exec '%s/farkas' \"$@\" --exclude two.c".formatted(CHECKOUT), 30, "--mutants"))
+            whole(
+                "exec '%s/farkas' \"$@\" --exclude two.c --library=off".formatted(CHECKOUT),
+                30,
+                "--mutants"))
         .contains("2 of 4 mutants killed")
         .containsPattern("acme/pair . 50.0 % \\(2 of 4\\) . 1 of 1 . [\\d.]+ . 0 ")
         .contains("| acme/pair | yes | 3 |")
@@ -59,7 +62,7 @@ class WholeBenchmarkTest {
   @Test
   void aRunThatIsCutKeepsTheSuitesThatItHasWritten() throws Exception {
     Path project = folder.resolve("acme/pair");
-    run(project, CHECKOUT + "/farkas", "generate", ".");
+    run(project, CHECKOUT + "/farkas", "generate", ".", "--library=off");
 
     assertThat(whole("cp -R '%s/farkas-out' .; sleep 600".formatted(project), 1))
         .containsPattern("acme/pair . 100.0 % \\(4 of 4\\) . 2 of 2 . [\\d.]+ . cut ");

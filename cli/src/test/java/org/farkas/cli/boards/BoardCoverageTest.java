@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.farkas.base.json.RecordJson;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Coverage that {@code farkas run} measures on a board, and its place in the reports. */
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class BoardCoverageTest extends ProjectFixture {
   private static final String PORTABLE =
       """

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.app.board.Boards;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.report.BoardRun;
 import org.farkas.report.TestOutcome;
 import org.farkas.report.TestOutcome.Status;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code farkas run} on the built-in boards. */
+@WithoutLibrarySearch
 class BoardRunTest extends RunFixture {
   private static final String CLAMP =
       """

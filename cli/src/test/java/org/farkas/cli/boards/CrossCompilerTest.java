@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import org.farkas.base.DiagnosticException;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.replay.build.NarrowTarget;
 import org.farkas.testing.InTier;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Firmware with the flags, keywords and assembly of its own compiler. */
+@WithoutLibrarySearch
 class CrossCompilerTest extends ProjectFixture {
   @BeforeEach
   void thisMachineRuns32BitPrograms() {

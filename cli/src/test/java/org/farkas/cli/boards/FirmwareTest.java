@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Driver contexts, task loops and long-lived state, as project runs. */
+@WithoutLibrarySearch
 class FirmwareTest extends ProjectFixture {
   private void assertAllInTheSuite() throws Exception {
     assertThat(project().at("/targets/open").asInt(-1)).as(said()).isZero();

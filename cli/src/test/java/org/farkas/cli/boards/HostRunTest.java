@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.report.BoardRun;
 import org.farkas.report.TestOutcome.Status;
 import org.farkas.testing.InTier;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code farkas run} on this machine. */
 @InTier(Tier.ALL)
 @Unstrengthened
+@WithoutLibrarySearch
 class HostRunTest extends RunFixture {
   private static final String SIGN =
       """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.report.TestOutcome;
 import org.farkas.report.TestOutcome.Status;
 import org.farkas.testing.InTier;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The boards of a {@code farkas.yaml}. This machine stands in for the hardware. */
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class OwnBoardTest extends RunFixture {
   private static final String BUILD = "echo >>builds && gcc {flags} {sources} -o '{image}'";
   private static final String SOURCE =

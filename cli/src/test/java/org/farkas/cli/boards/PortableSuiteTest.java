@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.testing.InTier;
@@ -13,6 +14,7 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** The text of plain C suites under the cross-compiler for the Cortex-M3. */
+@WithoutLibrarySearch
 class PortableSuiteTest extends ProjectFixture {
   private static final String COMPILER = "arm-none-eabi-gcc -mcpu=cortex-m3 -mthumb -O0";
   private static final String MAKE = "make -s -C farkas-out/tests test";

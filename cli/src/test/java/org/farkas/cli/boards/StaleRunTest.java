@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.report.BoardRun;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A stored run is stale when a file that its compiler has read changes. */
+@WithoutLibrarySearch
 class StaleRunTest extends RunFixture {
   private static final List<String> HEADERS =
       List.of("after mark.h", "by_macro.h", "only_gcc.h", "system/vendor.h");

@@ -160,7 +160,7 @@ class CampaignSecretTest extends ProjectFixture {
     file("gate.c", "int gate(int a) { return a > 3 ? 1 : 0; }\n");
     List<String> command = new ArrayList<>(List.of(CHECKOUT + "/farkas", "generate", "."));
     command.addAll(List.of("--spark", master, "--spark-conf=spark.driver.port=" + driverPort));
-    command.add("--deterministic");
+    command.addAll(List.of("--deterministic", "--library=off"));
     properties.forEach(each -> command.add("--spark-conf=" + each));
     return start(
         "farkas", "waiting for an executor", root(), command, Map.of("FARKAS_SPARK_SECRET", given));

@@ -32,6 +32,9 @@ import org.junit.jupiter.api.Test;
 class CampaignTest extends ProjectFixture {
   private static final String OPTIONS = " --deterministic --budget 1s";
 
+  /** The library search runs locally, and would leave the executors almost nothing to do. */
+  private static final String WITHOUT_LIBRARY = "library: \"off\"\n";
+
   private void sources() throws IOException {
     file(
         "inc/limit.h",
@@ -53,7 +56,9 @@ class CampaignTest extends ProjectFixture {
         "#if __has_include(\"../inc/optional.h\")\nint extra;\n#endif\n#include");
     file(
         "farkas.yaml",
-        "flags: [-DLIMIT=90]\nfiles: {src/pump.c: {functions: {pump: {range: {on: 0..1}}}}}\n");
+        WITHOUT_LIBRARY
+            + "flags: [-DLIMIT=90]\n"
+            + "files: {src/pump.c: {functions: {pump: {range: {on: 0..1}}}}}\n");
   }
 
   private String output(String command) throws Exception {
@@ -217,7 +222,7 @@ class CampaignTest extends ProjectFixture {
     CaseArchive.parse(
             Files.readString(Path.of("src/test/resources/project-cases/library/reached-state.txt")))
         .writeTo(root());
-    file("farkas.yaml", "library: auto\nstrengthen: off\n");
+    file("farkas.yaml", "strengthen: off\n");
     String said =
         output("'%s/farkas' generate .%s --spark 'local[1]'".formatted(CHECKOUT, OPTIONS));
     assertThat(said).startsWith("exit 0").contains("Through the public interface");

@@ -13,12 +13,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.farkas.base.json.RecordJson;
 import org.farkas.cli.CommandLineFixture;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.report.json.JsonSchema;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A proof holds whatever legal callees, interrupts and callers do, unless the user says more. */
+@WithoutLibrarySearch
 class LegalSurroundingsTest extends CommandLineFixture {
   private static final String SCAN =
       """

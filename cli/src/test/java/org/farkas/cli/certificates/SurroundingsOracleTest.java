@@ -74,6 +74,7 @@ class SurroundingsOracleTest extends CommandLineFixture {
     List<String> command = new ArrayList<>(List.of("generate", units.toString()));
     command.addAll(List.of("--out", results().toString(), "--criterion=branch", "--format=none"));
     command.addAll(List.of("--strengthen=off", "--deterministic", "--budget=500ms", "--jobs=1"));
+    command.add("--library=off");
     String launcher = System.getProperty("farkas.launcher", "");
     if (launcher.isEmpty()) {
       assertThat(farkas(command)).as(said()).isLessThan(2);

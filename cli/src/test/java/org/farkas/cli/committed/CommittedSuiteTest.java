@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The committed suite of a C or C++ file is the only judge of a change. */
+@WithoutLibrarySearch
 class CommittedSuiteTest extends ProjectFixture {
   private static final String SUITE = "farkas-out/tests/test_toll.c";
   private static final String TOLL =

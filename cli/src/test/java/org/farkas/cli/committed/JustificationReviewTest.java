@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Justifications count for a requirement, and are marked when their function changes. */
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class JustificationReviewTest extends ProjectFixture {
   /** Only tests that fault reach the divisions. */
   private static final String SOURCE =

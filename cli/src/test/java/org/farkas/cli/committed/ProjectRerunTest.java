@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Later runs of a project: what they reuse, and what they refuse to overwrite. */
+@WithoutLibrarySearch
 class ProjectRerunTest extends ProjectFixture {
   private static final String SUITE = "farkas-out/tests/test_a.c";
 

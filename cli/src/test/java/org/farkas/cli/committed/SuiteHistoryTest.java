@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.RepositoryFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** C and C++ suites through the commits of a project. */
+@WithoutLibrarySearch
 class SuiteHistoryTest extends RepositoryFixture {
   private static final String SUITE = "farkas-out/tests/test_tank.c";
   private static final String TANK =

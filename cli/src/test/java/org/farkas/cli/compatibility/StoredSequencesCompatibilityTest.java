@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.cli.CommandLineFixture;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.StoredFiles;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
@@ -144,6 +145,7 @@ class StoredSequencesCompatibilityTest extends CommandLineFixture {
   }
 
   @Test
+  @WithoutLibrarySearch
   void aStoredMeasurementIsMerged() throws IOException {
     Path merged = folder.resolve("merged");
     int code =

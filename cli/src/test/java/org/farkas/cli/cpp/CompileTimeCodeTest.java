@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** What the compiler evaluates or discards has no targets, and is never infeasible. */
+@WithoutLibrarySearch
 class CompileTimeCodeTest extends ProjectFixture {
   private static final String LANES =
       """

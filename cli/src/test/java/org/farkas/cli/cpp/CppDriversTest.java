@@ -2,12 +2,14 @@ package org.farkas.cli.cpp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** C++ that depends on hardware, on default hooks, and on the objects of other files. */
+@WithoutLibrarySearch
 class CppDriversTest extends ProjectFixture {
   @Test
   @InTier(Tier.ALL)

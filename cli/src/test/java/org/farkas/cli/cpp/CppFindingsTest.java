@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.CppFixture;
 import org.farkas.replay.store.StoredJson;
 import org.farkas.testing.InTier;
@@ -11,6 +12,7 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** A fault of C++ code has rank 1 only if a plain call with ordinary arguments reaches it. */
+@WithoutLibrarySearch
 class CppFindingsTest extends CppFixture {
   private static final String FAULTS =
       """

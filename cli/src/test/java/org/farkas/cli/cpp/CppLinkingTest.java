@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /** {@code --callees} and {@code --with} link whole files with a C++ file. */
 @NullMarked
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class CppLinkingTest extends ProjectFixture {
   private static final String[] FAST = {"--strengthen=off", "--framework=plain", "--budget=2s"};
 

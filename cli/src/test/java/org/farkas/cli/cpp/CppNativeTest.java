@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.CppFixture;
 import org.farkas.replay.store.StoredJson;
 import org.farkas.testing.InTier;
@@ -14,6 +15,7 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** C++ code that the machine cannot run gets tests from native runs under sanitizers. */
+@WithoutLibrarySearch
 class CppNativeTest extends CppFixture {
   private static final String WITHOUT_MODELS =
       """

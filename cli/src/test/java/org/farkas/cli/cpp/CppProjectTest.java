@@ -3,12 +3,14 @@ package org.farkas.cli.cpp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** A project run with C and C++ files. */
+@WithoutLibrarySearch
 class CppProjectTest extends ProjectFixture {
   @Test
   void bothLanguagesGetSuitesThatMakeRunsAndThatAreReused() throws Exception {

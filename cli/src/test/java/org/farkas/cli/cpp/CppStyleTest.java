@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.CppFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** C++ tests have only the set-up that they need, and read like those of a programmer. */
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class CppStyleTest extends CppFixture {
   private static final String GATEWAY =
       """

@@ -2,12 +2,14 @@ package org.farkas.cli.cpp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Methods whose classes or parameters tests cannot name. */
+@WithoutLibrarySearch
 class CppUnnamedTypesTest extends ProjectFixture {
   @Test
   @InTier(Tier.ALL)

@@ -3,6 +3,7 @@ package org.farkas.cli.cpp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.farkas.cli.CommandLineFixture;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.Programs;
 import org.farkas.oracle.CppVerdictOracle;
 import org.farkas.testing.InTier;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Proofs about templates and classes with state, against native runs. */
+@WithoutLibrarySearch
 class CppVerdictOracleTest extends CommandLineFixture {
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 5})

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.CertifyFixture;
 import org.farkas.cli.fixtures.SharedProjectFixture;
 import org.farkas.testing.InTier;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** One C++ project with the common constructs, which every gate generates and uses. */
 @InTier(Tier.FAST)
+@WithoutLibrarySearch
 class SharedCppProjectTest extends SharedProjectFixture {
   private static final String MAKE = "make -C farkas-out/tests test";
 

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Executables;
 import org.farkas.base.Resources;
 import org.farkas.base.ToolRun;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.cases.CaseArchive;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>All edits of a language share one comparison, in which each needs a row in its own files.
  */
+@WithoutLibrarySearch
 class DeclarationOracleTest extends DiffFixture {
   private static final int FIRST_NUMBER = 100;
 

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.Map;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** {@code farkas diff} gives a function no difference that another edit may have caused. */
+@WithoutLibrarySearch
 class DiffCausesTest extends DiffFixture {
   @Test
   void aChangedSetUpCallDoesNotMakeTheLastCallDifferent() throws IOException {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.farkas.base.ToolRun;
 import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.json.CertificateDigest;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @InTier(Tier.FAST)
+@WithoutLibrarySearch
 class DiffCommandTest extends DiffFixture {
   private static final String COMMIT =
       "git add -A; git -c user.name=t -c user.email=t@example.invalid commit -qm t; ";

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
 import org.farkas.base.text.CLexer;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the verdicts of {@code farkas diff} against native runs of all inputs, and against suites.
  */
 @InTier(Tier.FAST)
+@WithoutLibrarySearch
 class DiffOracleTest extends DiffFixture {
   /**
    * Prints a line for each function, with a hash of its effects on each input; 0 if it is

@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.farkas.base.Resources;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Many changes in each language, whose names give their verdicts. */
 @InTier(Tier.FAST)
+@WithoutLibrarySearch
 class DiffVerdictsTest extends DiffFixture {
   private static final Pattern NAMED =
       Pattern.compile(

@@ -3,12 +3,14 @@ package org.farkas.cli.existing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.OwnTestsFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** A test that reaches an infeasible target is an error, unless the proof excludes that test. */
+@WithoutLibrarySearch
 class ContradictionTest extends OwnTestsFixture {
   /** The test's build makes the second comparison true, as a wrong proof would. */
   private static final String SAME =

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.OwnTestsFixture;
 import org.junit.jupiter.api.Test;
 
+@WithoutLibrarySearch
 class FillingTheGapTest extends OwnTestsFixture {
   private void project(String calls) throws IOException {
     write(

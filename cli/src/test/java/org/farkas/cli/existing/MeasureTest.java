@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.farkas.base.ProjectFiles;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.OwnTestsFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
+@WithoutLibrarySearch
 class MeasureTest extends OwnTestsFixture {
   private static final String SIGN = "int sign(int x) { return x < 0 ? -1 : x > 0 ? 1 : 0; }\n";
 

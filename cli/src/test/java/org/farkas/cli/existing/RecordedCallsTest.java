@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Stream;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.OwnTestsFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Each open target lies after a hash that only the inputs of the project's own test match. */
+@WithoutLibrarySearch
 class RecordedCallsTest extends OwnTestsFixture {
   private static final String HASH =
       """

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import org.farkas.base.Executables;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.OwnTestsFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only a test that its runner reports as passed earns coverage. */
+@WithoutLibrarySearch
 class RunnerResultsTest extends OwnTestsFixture {
   private static final String LIBRARY =
       """

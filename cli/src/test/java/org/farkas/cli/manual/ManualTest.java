@@ -210,7 +210,6 @@ class ManualTest {
             .redirectError(errors.toFile());
     Map<String, String> environment = shell.environment();
     environment.put("PATH", tools + ":" + System.getenv("PATH"));
-    environment.remove("FARKAS_LIBRARY");
     environment.put("MANUAL_CHECKOUT", CHECKOUT.toString());
 
     Process process = shell.start();

@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.farkas.cli.CommandLineFixture;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.replay.store.StoredJson;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** {@code --criterion mutation} for C and C++. */
+@WithoutLibrarySearch
 class MutationCriterionTest extends CommandLineFixture {
   private static final String MAX = "int max(int a, int b) { return a > b ? a : b; }\n";
 

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * For 200 seeded mutants of the examples, {@code generate} reports a failing test exactly if {@code
  * make test} fails. Each example is generated and built once, and each mutant gets a copy.
  */
+@WithoutLibrarySearch
 class SourceMutantsTest extends ProjectFixture {
   private static final Path EXAMPLES = Path.of("../examples").toAbsolutePath().normalize();
   private static final long SEED = 20_261_229;

@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** The default suites of C and C++ fail when the source gets an ordinary mistake. */
+@WithoutLibrarySearch
 class StrengtheningTest extends ProjectFixture {
   private static final String FOUR_FUNCTIONS =
       """

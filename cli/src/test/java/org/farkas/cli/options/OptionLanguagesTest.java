@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.cli.CommandLineFixture;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.manual.Topic;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The languages that the help gives agree with what {@code generate} accepts. */
 @NullMarked
+@WithoutLibrarySearch
 class OptionLanguagesTest extends CommandLineFixture {
   private static final String CPP =
       """

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.farkas.testing.Tools;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Verdicts rest on the flags and the compiler of the project's own build. */
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class BuildFlagsRunTest extends ProjectFolderFixture {
   private static final String INCLUDES_SIZE = "#include \"size.h\"\n" + TANK;
 

@@ -3,6 +3,7 @@ package org.farkas.cli.projects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code --callees auto} and {@code real} link a file function by function. */
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class LinkedCalleesTest extends ProjectFixture {
   private static final String HEADER =
       """

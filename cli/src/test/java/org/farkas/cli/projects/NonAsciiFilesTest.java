@@ -3,10 +3,12 @@ package org.farkas.cli.projects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.junit.jupiter.api.Test;
 
 /** Clang escapes the names of these files in its line markers. */
+@WithoutLibrarySearch
 class NonAsciiFilesTest extends ProjectFixture {
   @Test
   void findingsHaveTheirPathAndColumn() throws IOException {

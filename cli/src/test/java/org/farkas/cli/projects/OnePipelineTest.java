@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Options work both in project runs and in runs of named functions or classes. */
+@WithoutLibrarySearch
 class OnePipelineTest extends ProjectFixture {
   /** The targets after the assembly stay open. */
   private static final String RATIO =

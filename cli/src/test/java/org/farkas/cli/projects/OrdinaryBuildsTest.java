@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Whole runs on builds with other compilers, and with the features of CMake. */
+@WithoutLibrarySearch
 class OrdinaryBuildsTest extends ProjectFixture {
   private void database(String file, String command) throws IOException {
     file(

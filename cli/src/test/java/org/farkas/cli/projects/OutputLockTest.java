@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.job.output.OutputLock;
 import org.junit.jupiter.api.Test;
 
 /** Only one command at a time writes into an output folder. */
+@WithoutLibrarySearch
 class OutputLockTest extends ProjectFixture {
   @Test
   void aSecondCommandIsRefusedAndWritesNothing() throws IOException {

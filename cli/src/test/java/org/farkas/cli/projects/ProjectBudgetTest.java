@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.util.List;
 import org.farkas.base.FrontEndPass;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.junit.jupiter.api.Test;
 
 /** What a project run does with too little time, and with more. */
+@WithoutLibrarySearch
 class ProjectBudgetTest extends ProjectFixture {
   private static final String LOCK =
       "int lock(unsigned key) { if (key * 2654435761u == 123456789) return 1; return 0; }\n";
@@ -35,7 +37,12 @@ class ProjectBudgetTest extends ProjectFixture {
     file("b.c", "int b(int x) { return x; }\n");
     List<String> command =
         List.of(
-            "generate", root().toString(), "--out=" + output(), "--total-budget=1ms", "--jobs=1");
+            "generate",
+            root().toString(),
+            "--out=" + output(),
+            "--total-budget=1ms",
+            "--jobs=1",
+            "--library=off");
 
     assertThat(farkasInRealTime(command)).as(said()).isOne();
     assertThat(said()).contains("compiling alone takes about", "no time was left to compile it");
@@ -56,7 +63,12 @@ class ProjectBudgetTest extends ProjectFixture {
 
     assertThat(
             farkasInRealTime(
-                List.of("generate", root().toString(), "--out=" + output(), "--jobs=7")))
+                List.of(
+                    "generate",
+                    root().toString(),
+                    "--out=" + output(),
+                    "--jobs=7",
+                    "--library=off")))
         .as(said())
         .isEqualTo(2);
 

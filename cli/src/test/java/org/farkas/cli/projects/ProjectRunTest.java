@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One command for a code base: its files, its verdicts and its suites. */
+@WithoutLibrarySearch
 class ProjectRunTest extends ProjectFixture {
   @Test
   void theExampleIsDecidedThroughItsCmakeFileAndItsSuitesPass() throws Exception {

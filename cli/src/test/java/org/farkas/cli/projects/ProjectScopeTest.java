@@ -7,12 +7,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Which build describes a project, and which files are in scope; {@code list} shows both. */
+@WithoutLibrarySearch
 class ProjectScopeTest extends ProjectFolderFixture {
   private static final String CMAKE = "cmake_minimum_required(VERSION 3.16)\nproject(tank C)\n";
 

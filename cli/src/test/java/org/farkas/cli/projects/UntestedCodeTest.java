@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Code that a project run does not test is counted and named, and fails a requirement. */
+@WithoutLibrarySearch
 class UntestedCodeTest extends ProjectFixture {
   private static final String SIGN = "int sign(int x) { return x < 0 ? -1 : 1; }\n";
 

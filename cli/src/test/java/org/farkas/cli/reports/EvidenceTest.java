@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.job.board.StoredRuns;
 import org.farkas.report.BoardRun;
 import org.farkas.report.Qualification;
@@ -25,6 +26,7 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** {@code farkas report --format evidence}, mostly on the output of the released commits. */
+@WithoutLibrarySearch
 public class EvidenceTest extends ReportFixture {
   private static final Path RELEASES = Path.of("src/test/resources/compatibility");
   private static final String PROJECTS = "4939df9d";

@@ -3,10 +3,12 @@ package org.farkas.cli.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.junit.jupiter.api.Test;
 
 /** A run that ends with exit code 1 says why in its last line. */
+@WithoutLibrarySearch
 class ExitCausesTest extends ProjectFixture {
   private static final String SOURCE =
       """

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The summary on the console and the HTML report give each file the same number of targets. */
 @NullMarked
+@WithoutLibrarySearch
 class FileCountsTest extends ProjectFixture {
   @Test
   void aFunctionOfAHeaderCountsInTheHeader() throws IOException {

@@ -16,6 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.config.ConfigurationFile;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.model.OpenReason;
 import org.farkas.replay.store.StoredJson;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The hints of real runs are typed into the same command, which must accept them. */
+@WithoutLibrarySearch
 class HintsTest extends ProjectFixture {
   private static final String SIZES =
       """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -41,7 +42,7 @@ void stack_init(struct stack *s), stack_push(struct stack *s, int x);
         int second(const unsigned char *data, size_t size), path(const char *name);
         int get(int x, int *out);
 """);
-    run("--strengthen=off", "--deterministic", "--format=sarif", "--library=auto");
+    run("--strengthen=off", "--deterministic", "--format=sarif");
     Map<Integer, Integer> ranks = ranksByLine();
     assertThat(ranks).as(said()).containsAllEntriesOf(Map.of(5, 1, 9, 3, 10, 1, 11, 1, 12, 1));
     assertThat(ranks).containsEntry(13, 3).containsEntry(15, 3);
@@ -60,6 +61,7 @@ void stack_init(struct stack *s), stack_push(struct stack *s, int x);
 
   @Test
   @InTier(Tier.ALL)
+  @WithoutLibrarySearch
   void aFaultMustAlsoOccurWithTheRealCallee() throws Exception {
     file(
         "lib.c",

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.job.Version;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +30,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 
 /** The HTML report in headless Chromium. One test, because the browser takes seconds to start. */
+@WithoutLibrarySearch
 class ReportBrowserTest extends ReportFixture {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -16,12 +16,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The CI formats of a project run, as their real consumers read them. */
+@WithoutLibrarySearch
 class ReportFormatsTest extends ReportFixture {
   @Test
   void eachConsumerReadsTheFiguresOfTheRun() throws Exception {

@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Example files reach what no search finds, and tests keep only the bytes that they need. */
+@WithoutLibrarySearch
 class SamplesTest extends ProjectFixture {
   private static final String KEY = "open-sesame-please";
 

@@ -47,7 +47,7 @@ int list_add(struct list *l, int key), list_oldest(const struct list *l);
   @Test
   void aLongListIsBuiltByCalls() throws Exception {
     list();
-    assertThat(run("--strengthen=off", "--deterministic", "--library=auto")).as(said()).isZero();
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isZero();
     assertThat(text("farkas-out/tests/test_list_library.c"))
         .contains("list_init(&list);", "list_add(&list, 31337", "list_clear(&list);")
         .doesNotContain(".size = ", ".head = ");
@@ -65,9 +65,9 @@ int list_add(struct list *l, int key), list_oldest(const struct list *l);
         struct st *st_new(void) { return calloc(1, sizeof(struct st)); }
         void st_push(struct st *s) { s->n += 1; }
         """);
-    assertThat(run("--strengthen=off", "--deterministic", "--library=auto")).as(said()).isZero();
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isZero();
     edit("s.c", "+= 1", "+= 2");
-    assertThat(run("--strengthen=off", "--deterministic", "--library=auto")).as(said()).isOne();
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isOne();
     assertThat(said()).contains("Changed behaviour", "test_st_push");
   }
 
@@ -90,7 +90,7 @@ int st_full(struct st *);
         int st_full(struct st *s) { grow(s, 0); return s->n == 2 ? 1 : 0; }
         void st_add(struct st *s) { grow(s, 1); }
         """);
-    assertThat(run("--strengthen=off", "--deterministic", "--library=auto")).as(said()).isZero();
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isZero();
     assertThat(project().at("/targets/infeasible").asInt()).isZero();
     assertThat(text("farkas-out/tests/test_s_library.c")).contains("st_add(&st);");
   }
@@ -99,12 +99,12 @@ int st_full(struct st *);
   @InTier(Tier.ALL)
   void storedSequencesShowAnEditThatWouldChangeTheChoiceOfCalls() throws Exception {
     list();
-    assertThat(run("--strengthen=off", "--deterministic", "--library=auto")).as(said()).isZero();
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isZero();
     assertThat(farkas("replay", output().toString())).as(said()).isZero();
 
     edit("list.c", "31337 ? 1 : 0", "31337 ? 2 : 0");
     file("list.c", text("list.c") + "void list_push(struct list *l) { list_add(l, 0); }\n");
-    assertThat(run("--strengthen=off", "--deterministic", "--library=auto")).as(said()).isNotZero();
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isNotZero();
     assertThat(project().findValues("changes").toString()).contains("list_oldest", "expected 1");
   }
 }

@@ -2,6 +2,7 @@ package org.farkas.cli.sequences;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests call the callbacks that stubs have received. */
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class ReceivedCallbacksTest extends ProjectFixture {
   private static final String DOOR =
       """

@@ -2,6 +2,7 @@ package org.farkas.cli.stubs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stubs allocate as the key {@code allocators} or the project's source says. */
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class AllocatorsTest extends ProjectFixture {
   private static final String USER =
       """

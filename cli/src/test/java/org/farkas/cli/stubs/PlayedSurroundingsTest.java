@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
 import org.farkas.app.board.Boards;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.DeliveredSuiteFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Delivered C tests do what devices, callees, callers and the linker do. */
+@WithoutLibrarySearch
 class PlayedSurroundingsTest extends DeliveredSuiteFixture {
   private static final String DRIVER =
 """

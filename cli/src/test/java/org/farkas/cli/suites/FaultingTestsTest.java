@@ -3,10 +3,12 @@ package org.farkas.cli.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.junit.jupiter.api.Test;
 
 /** A test that faults does not end the search for one that passes. */
+@WithoutLibrarySearch
 class FaultingTestsTest extends ProjectFixture {
   @Test
   void aTargetWithOnlyAFaultingTestIsOpenIfTimeRanOut() throws IOException {

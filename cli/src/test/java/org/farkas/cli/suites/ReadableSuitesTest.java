@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.farkas.cli.CommandLineFixture;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** The names, values and set-up in the suite of a C file. */
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class ReadableSuitesTest extends CommandLineFixture {
   /** The suite of a file whose tests all pass with their checks. */
   private String suiteOf(String text) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * Generated C code that does not build costs only the tests that need it. Only trials define {@code
  * FARKAS_SECONDS}, so the sources use it to break a suite but not the search.
  */
+@WithoutLibrarySearch
 class ReducedSuitesTest extends ProjectFixture {
   private static final String BAD_STUB =
       """
@@ -164,7 +166,12 @@ class ReducedSuitesTest extends ProjectFixture {
     file("unit.c", BAD_STUB);
 
     farkasInRealTime(
-        List.of("generate", root().toString(), "--out=" + output(), "--total-budget=10m"));
+        List.of(
+            "generate",
+            root().toString(),
+            "--out=" + output(),
+            "--total-budget=10m",
+            "--library=off"));
 
     assertThat(words()).contains("one of its first tests is lost: it needs the stub for send");
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.DeliveredSuiteFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -28,6 +29,7 @@ int price(int size) {
 """;
 
   @Test
+  @WithoutLibrarySearch
   void checksFollowWhatTheCallWrote() throws Exception {
     String source =
 """
@@ -73,6 +75,7 @@ int scaled(unsigned short baud) { return baud / 16; }
   }
 
   @Test
+  @WithoutLibrarySearch
   void aTableGetsARowForANewCase() throws Exception {
     write("unit.c", PRICES);
     deliver();
@@ -89,6 +92,7 @@ int scaled(unsigned short baud) { return baud / 16; }
   }
 
   @Test
+  @WithoutLibrarySearch
   void findingsAreRankedByWhatACallerCanDo() throws Exception {
     write(
         "include/unit.h",
@@ -137,7 +141,6 @@ char *after(char *text, unsigned char n) { return text ? text : text + n * 0; }
           return 0;
         }
         """);
-    write("farkas.yaml", "library: auto\n");
     deliver();
 
     assertThat(text("test_unit_library.c"))
@@ -155,6 +158,7 @@ char *after(char *text, unsigned char n) { return text ? text : text + n * 0; }
 
   @InTier(Tier.ALL)
   @Test
+  @WithoutLibrarySearch
   void cppOutputsStartEmptyAndLimitsAreInOrder() throws IOException {
     write(
         "unit.cpp",
@@ -183,6 +187,7 @@ char *after(char *text, unsigned char n) { return text ? text : text + n * 0; }
 
   @InTier(Tier.ALL)
   @Test
+  @WithoutLibrarySearch
   void anAssertionOfTheStandardLibraryIsAFindingWithItsLine() throws IOException {
     write(
         "unit.cpp",
@@ -201,6 +206,7 @@ int level(int percent) {
   @InTier(Tier.ALL)
   @ParameterizedTest
   @CsvSource({"doctest, cpp", "catch2, cpp", "doctest, c", "catch2, c"})
+  @WithoutLibrarySearch
   void aFrameworkRunsTheSuiteAndNamesTheTestThatFails(String framework, String suffix)
       throws Exception {
     String source =

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.farkas.cli.CommandLineFixture;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which changes of the source fail a C suite, and which do not. */
+@WithoutLibrarySearch
 class SuiteChecksTest extends CommandLineFixture {
   private static final String SANITIZERS =
       "CFLAGS=-fsanitize=address,undefined -fno-sanitize-recover=all";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A suite never takes the base name of a file of the project. */
+@WithoutLibrarySearch
 class SuiteNameTest extends ProjectFixture {
   @BeforeEach
   void ceedlingProject() throws IOException {

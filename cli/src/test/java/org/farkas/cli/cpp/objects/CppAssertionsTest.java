@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.CppFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Which changes of the source fail a C++ suite, and which do not. */
+@WithoutLibrarySearch
 class CppAssertionsTest extends CppFixture {
   private static final String SANITIZERS = "-fsanitize=address,undefined";
 

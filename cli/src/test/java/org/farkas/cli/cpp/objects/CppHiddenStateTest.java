@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.CppFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Members that are not public: proofs for any of their values, and tests that use them. */
+@WithoutLibrarySearch
 class CppHiddenStateTest extends CppFixture {
   private static final String HEATER =
       """

@@ -3,12 +3,14 @@ package org.farkas.cli.cpp.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** How tests get C++ objects, and bring them into the states that a unit needs. */
+@WithoutLibrarySearch
 class CppHistoryTest extends ProjectFixture {
   private static final String[] OPTIONS = {"--framework", "plain", "--", "-std=c++11"};
 

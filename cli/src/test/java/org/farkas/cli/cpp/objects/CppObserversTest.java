@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.farkas.base.Resources;
 import org.farkas.cli.Unstrengthened;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.CppFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** What the observers in a file's own program find for its suite. */
+@WithoutLibrarySearch
 class CppObserversTest extends CppFixture {
   @Test
   @InTier(Tier.ALL)

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.cli.fixtures.StoredFiles;
 import org.farkas.testing.InTier;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** By default, tests run the real constructors and accessors of value classes. */
 @InTier(Tier.ALL)
+@WithoutLibrarySearch
 class CppValueClassesTest extends ProjectFixture {
   private static final String SUITE = "farkas-out/tests/test_price.cpp";
 
