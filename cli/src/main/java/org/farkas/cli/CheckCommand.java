@@ -7,19 +7,17 @@ import java.util.Optional;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.committed.RunRecord;
+import org.farkas.app.committed.StoredOptions;
+import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.cli.options.OptionSpecs;
-import org.farkas.frontend.clang.driver.FlagPaths;
-import org.farkas.frontend.clang.driver.HarmlessFlags;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
-import org.farkas.job.options.Values;
 import org.farkas.report.json.ProjectJson;
-import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
     description = {
       "Runs the committed suites, and checks the proofs and --require. It changes no committed"
           + " file.",
-      "PATH and the options default to those of the last farkas generate."
+      "PATH and the options default to those that farkas generate has stored."
     },
     customSynopsis = "farkas check [OPTION]... [PATH] [-- CLANG-FLAG...]")
 @NullMarked
@@ -51,6 +49,7 @@ final class CheckCommand extends Subcommand {
 
   private static final List<Option<?>> REFUSED =
       List.of(
+          Options.FORGET,
           Options.ACCEPT,
           Options.ACCEPT_ONLY,
           Options.PRUNE,
@@ -159,35 +158,22 @@ final class CheckCommand extends Subcommand {
             .overriddenBy(given)
             .overriddenBy(setting(Options.OUT, out.toString()))
             .overriddenBy(setting(Options.ONLY_CHECK, "true"));
-    List<String> flags =
-        folder.exists() && session.clangFlags().isEmpty()
-            ? recordedFlags(folder)
-            : session.clangFlags();
+    Optional<StoredOptions> stored = StoredOptions.of(all);
+    List<String> flags = stored.map(it -> StoredFlags.unlessGiven(it, session)).orElse(List.of());
+    if (stored.isPresent()) {
+      RunConfiguration configuration = CodeUnderTest.of(file, all).configuration();
+      stored.get().requireUsable(configuration.settings(), file.path());
+      stored.get().announce(given, configuration, flags, session.console()::note);
+    }
     // New proofs are checked as they are found; cached ones must be checked again.
     boolean cached = asked && !folder.lacksResults();
     return folder.preserving(
         () -> {
           ExitStatus status =
-              new GenerateCommand.Line(file, all)
-                  .run(new Session(session.console(), session.engines(), session.budget(), flags));
+              new GenerateCommand.Line(file, all).run(session.withDefaultFlags(flags));
           return cached && status == ExitStatus.DECIDED
               ? CertifyCommand.ofProject(session, out)
               : status;
         });
-  }
-
-  static List<String> recordedFlags(CommittedFolder folder) {
-    List<String> flags = FlagPaths.rebased(folder.command().flags(), folder.out(), Path.of(""));
-    for (Language language : Language.values()) {
-      HarmlessFlags.firstOther(flags.stream().filter(language::takesFlag).toList(), language)
-          .ifPresent(
-              flag -> {
-                throw Values.bad(
-                    "the suites were generated with %s, which can load code or write files"
-                        .formatted(flag),
-                    "run farkas check with all their flags after --");
-              });
-    }
-    return flags;
   }
 }

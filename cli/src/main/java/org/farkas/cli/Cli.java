@@ -45,7 +45,7 @@ public final class Cli {
       Optional<GenerateCommand.Line> plain = GenerateCommand.Line.plain(own);
       if (plain.isPresent()) {
         Platform.current().requireSupported();
-        return plain.get().run(session);
+        return plain.get().runWithStoredOptions(session);
       }
       return execute(session, asked(own));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {

@@ -49,6 +49,15 @@ record CodeUnderTest(Optional<Path> path, boolean isJava, RunConfiguration confi
     return new CodeUnderTest(path, true, RunConfiguration.of(Option.Language.JAVA, given, found));
   }
 
+  Option.Language language() {
+    return isJava ? Option.Language.JAVA : Option.Language.C;
+  }
+
+  /** Whether each file or class gets a suite that later runs keep. */
+  boolean isProject(Session session) {
+    return isJava ? javaInput().isProject() : !cOptions(session).choosesFunctions();
+  }
+
   JavaInput javaInput() {
     return JavaSettings.input(path, configuration.settings());
   }

@@ -3,6 +3,7 @@ package org.farkas.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.app.committed.StoredOptions;
 import org.farkas.app.report.FormatArguments;
 import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.ExitStatus;
@@ -35,7 +36,7 @@ final class GenerateCommand extends Subcommand {
 
   @Override
   ExitStatus call() {
-    return new Line(file, OptionSpecs.given(options)).run(session);
+    return new Line(file, OptionSpecs.given(options)).runWithStoredOptions(session);
   }
 
   /** A command line that has been read. */
@@ -53,8 +54,31 @@ final class GenerateCommand extends Subcommand {
       return given.filter(_ -> paths.size() <= 1).map(each -> new Line(file, each));
     }
 
+    /** A project run also applies the options that earlier runs have stored. */
+    ExitStatus runWithStoredOptions(Session session) {
+      CodeUnderTest typed = CodeUnderTest.of(file, given);
+      Optional<StoredOptions> found =
+          typed.isProject(session)
+              ? StoredOptions.of(typed.configuration().settings())
+              : Optional.empty();
+      if (found.isEmpty()) {
+        return run(session, typed);
+      }
+      StoredOptions stored = found.get();
+      CodeUnderTest code =
+          CodeUnderTest.of(file, stored.under(given, file.path(), typed.language()));
+      stored.requireUsable(code.configuration().settings(), file.path());
+      List<String> flags = code.isJava() ? List.of() : StoredFlags.unlessGiven(stored, session);
+      stored.announce(given, code.configuration(), flags, session.console()::note);
+      StoredFlags.noteReplaced(stored, session);
+      return run(session.withDefaultFlags(flags), code);
+    }
+
     ExitStatus run(Session session) {
-      CodeUnderTest code = CodeUnderTest.of(file, given);
+      return run(session, CodeUnderTest.of(file, given));
+    }
+
+    private static ExitStatus run(Session session, CodeUnderTest code) {
       TerminalConsole console = session.console();
       code.configuration()
           .file()

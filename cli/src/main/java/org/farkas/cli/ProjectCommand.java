@@ -15,10 +15,8 @@ import org.farkas.app.project.CProject;
 import org.farkas.app.project.FunctionRun;
 import org.farkas.app.project.library.LibraryOptions;
 import org.farkas.app.project.module.ModuleOptions;
-import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.ProjectFiles;
 import org.farkas.base.Shell;
 import org.farkas.cli.options.CriterionArgument;
 import org.farkas.job.ExitStatus;
@@ -109,17 +107,10 @@ record ProjectCommand(Session session, CRunOptions options) {
     check(configuration.settings());
     TerminalConsole console = session.console();
     CommittedFolder committed = new CommittedFolder(configuration.settings().get(Options.OUT));
-    List<String> flags =
-        ProjectSources.portable(
-            options.clangFlags(),
-            ProjectFiles.real(Path.of("")),
-            ProjectFiles.real(committed.out()));
+    List<String> flags = StoredFlags.asStored(options.clangFlags(), committed.out());
     ProjectOptions project =
         configuration.projectOptions(
-            options.criterion(),
-            SparkArguments.cluster(configuration, console),
-            committed.omittedOptions(
-                options.path(), configuration.settings(), flags, console::note));
+            options.criterion(), SparkArguments.cluster(configuration, console));
     committed.adviceToUntrack().filter(_ -> project.writesSuites()).ifPresent(console::note);
     ProjectJob.Outcome outcome;
     Optional<String> advice;
@@ -132,7 +123,7 @@ record ProjectCommand(Session session, CRunOptions options) {
               .reduce((one, other) -> one + "\n" + other);
       if (outcome.status() != ExitStatus.RESOURCES) {
         committed.afterRun(
-            outcome, options.path(), configuration, flags, Option.Language.C, files.compilers());
+            options.path(), configuration, flags, Option.Language.C, files.compilers());
         if (project.writesSuites() && files.isCrossCompiled()) {
           committed.trackBoards();
         }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.farkas.app.committed.CommittedFolder;
+import org.farkas.app.committed.StoredOptions;
 import org.farkas.app.questions.Jobs;
 import org.farkas.app.questions.OpenProject;
 import org.farkas.app.report.ReportJob;
@@ -74,14 +74,11 @@ record QuietJobs(Session session, FileArguments project, Settings given) impleme
 
   @Override
   public void run(Path out, Settings settings) {
-    CommittedFolder committed = new CommittedFolder(out);
     List<String> flags =
-        committed.exists() && session.clangFlags().isEmpty()
-            ? CheckCommand.recordedFlags(committed)
-            : session.clangFlags();
+        StoredOptions.of(in(out)).map(it -> StoredFlags.unlessGiven(it, session)).orElse(List.of());
     ExitStatus status =
         new GenerateCommand.Line(project, settings.overriddenBy(given).overriddenBy(in(out)))
-            .run(new Session(session.console(), session.engines(), session.budget(), flags));
+            .run(session.withDefaultFlags(flags));
     requireNoInterrupt();
     if (status.compareTo(ExitStatus.OPEN) > 0) {
       throw new DiagnosticException(session.console().firstError().orElseThrow());

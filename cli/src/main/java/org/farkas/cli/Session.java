@@ -11,4 +11,9 @@ import org.farkas.base.Budget;
  * @param clangFlags what stands behind {@code --}
  */
 public record Session(
-    TerminalConsole console, UnitEngine.Factory engines, Budget budget, List<String> clangFlags) {}
+    TerminalConsole console, UnitEngine.Factory engines, Budget budget, List<String> clangFlags) {
+  /** The same with these flags, unless the command line has its own. */
+  Session withDefaultFlags(List<String> flags) {
+    return clangFlags.isEmpty() ? new Session(console, engines, budget, flags) : this;
+  }
+}

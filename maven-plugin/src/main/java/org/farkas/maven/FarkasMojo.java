@@ -65,6 +65,10 @@ abstract class FarkasMojo extends AbstractMojo {
   @Parameter(property = "farkas.require")
   List<String> require = List.of();
 
+  /** The stored options to remove, such as {@code require}. */
+  @Parameter(property = "farkas.forget")
+  List<String> forget = List.of();
+
   /** Whether to measure the project's own tests first, and to generate only what they miss. */
   @Parameter(property = "farkas.existing")
   @Nullable String existing;
@@ -172,6 +176,7 @@ abstract class FarkasMojo extends AbstractMojo {
     put(request, "--include", include);
     put(request, "--exclude", exclude);
     put(request, "--require", require);
+    put(request, "--forget", forget);
     putIfSet(request, "--existing", existing);
     putIfSet(request, "--run", run);
     putIfSet(request, "--run-timeout", runTimeout);

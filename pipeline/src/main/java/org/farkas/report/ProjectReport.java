@@ -21,7 +21,6 @@ import org.jspecify.annotations.NullMarked;
  * @param justifications all that apply to something
  * @param existing present if the project's own tests were measured
  * @param orphanedTests committed tests of code that is gone, which only {@code --accept} deletes
- * @param omittedOptions those of the committed suites that the run lacks
  */
 @NullMarked
 public record ProjectReport(
@@ -38,8 +37,7 @@ public record ProjectReport(
     Optional<ExistingTestRun> existing,
     List<ModuleReport.Change> orphanedTests,
     List<LibraryReport> libraries,
-    BuildReport build,
-    List<String> omittedOptions) {
+    BuildReport build) {
 
   /** A file that could not be tested, with the error's code and message. */
   public record Failure(String file, String code, String message) {

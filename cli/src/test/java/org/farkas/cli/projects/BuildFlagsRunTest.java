@@ -159,7 +159,7 @@ class BuildFlagsRunTest extends ProjectFolderFixture {
     file("examples/demo.c", "int blink(int on) { return on ? 2 : 3; }\n");
 
     assertThat(run("--also", "examples")).as(said()).isZero();
-    assertThat(run()).as(said()).isZero();
+    assertThat(run("--forget", "also")).as(said()).isZero();
     assertThat(verdicts()).containsExactly("examples/demo.c 3/0/0", "tank.c 2/1/0");
   }
 

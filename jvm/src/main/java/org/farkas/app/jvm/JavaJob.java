@@ -65,11 +65,7 @@ public final class JavaJob {
     String criterion = options.criterion().name();
     ProjectOptions project =
         input.isProject()
-            ? configuration.projectOptions(
-                criterion,
-                cluster,
-                new CommittedFolder(options.out())
-                    .omittedOptions(input.path().orElseThrow(), settings, List.of(), user::note))
+            ? configuration.projectOptions(criterion, cluster)
             : configuration.unitOptions(criterion);
     FileFilter filter =
         new FileFilter(settings.all(Options.INCLUDE), settings.all(Options.EXCLUDE));
@@ -99,7 +95,6 @@ public final class JavaJob {
       if (input.isProject()) {
         new CommittedFolder(options.out())
             .afterRun(
-                outcome,
                 input.path().orElseThrow(),
                 configuration,
                 List.of(),

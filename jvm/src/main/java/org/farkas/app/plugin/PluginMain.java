@@ -2,9 +2,11 @@ package org.farkas.app.plugin;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import org.farkas.app.certify.CertificateChecks;
+import org.farkas.app.committed.StoredOptions;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.jvm.JavaInput;
 import org.farkas.app.jvm.JavaJob;
@@ -46,10 +48,7 @@ public final class PluginMain {
   }
 
   static ExitStatus run(PluginRequest request, Path root, BuildLog log) {
-    Settings given = request.settings();
-    RunConfiguration configuration =
-        RunConfiguration.of(
-            Option.Language.JAVA, given, RunConfiguration.find(given, root, Optional.empty()));
+    RunConfiguration configuration = withStoredOptions(request.settings(), root, log);
     Settings settings = configuration.settings();
     JavaInput input = JavaSettings.input(Optional.of(root), settings).builtAs(request.build(root));
     return OutputLock.holding(
@@ -62,6 +61,25 @@ public final class PluginMain {
                     new JavaResult(folder, new CertificateChecks(folder, _ -> Optional.empty())),
                 log,
                 log::print));
+  }
+
+  private static RunConfiguration withStoredOptions(Settings given, Path root, BuildLog log) {
+    RunConfiguration typed = configuration(given, root);
+    return StoredOptions.of(typed.settings())
+        .map(
+            stored -> {
+              RunConfiguration all =
+                  configuration(stored.under(given, root, Option.Language.JAVA), root);
+              stored.requireUsable(all.settings(), root);
+              stored.announce(given, all, List.of(), log::note);
+              return all;
+            })
+        .orElse(typed);
+  }
+
+  private static RunConfiguration configuration(Settings given, Path root) {
+    return RunConfiguration.of(
+        Option.Language.JAVA, given, RunConfiguration.find(given, root, Optional.empty()));
   }
 
   private static ExitStatus generate(

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -16,7 +15,6 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.Shell;
 import org.farkas.base.json.RecordJson;
-import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
@@ -25,9 +23,6 @@ import org.farkas.job.output.Manifest;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.output.ResultFolders;
-import org.farkas.job.project.ProjectJob;
-import org.farkas.report.ProjectReport;
-import org.farkas.report.coverage.Printable;
 import org.farkas.report.json.ProjectJson;
 import org.farkas.report.json.ResultJson;
 import org.jspecify.annotations.NullMarked;
@@ -134,7 +129,7 @@ public record CommittedFolder(Path out) {
   }
 
   /**
-   * The committed part of the last command line that has written suites.
+   * The options that the runs of {@code generate} have stored.
    *
    * @throws DiagnosticException if its file is damaged
    */
@@ -147,7 +142,7 @@ public record CommittedFolder(Path out) {
                 DiagnosticException.user(
                     "suite-damaged",
                     file + " is damaged, or was written by a newer Farkas",
-                    "restore it, or run farkas generate"));
+                    "restore it, or run farkas generate with --forget all and your options"));
   }
 
   /** The options of a check. With those of the last search, it can use the cached results. */
@@ -179,29 +174,6 @@ public record CommittedFolder(Path out) {
     return LastRun.read(out).filter(it -> !it.records().equals(recordsHash())).isPresent();
   }
 
-  /**
-   * Names the stored options that a run of {@code generate} was not given. Returns those of them
-   * that can change how the code behaves.
-   *
-   * @param flags for clang, with paths from the output folder
-   */
-  public List<String> omittedOptions(
-      Path path, Settings all, List<String> flags, Consumer<String> notes) {
-    Optional<RunRecord> stored = stored().filter(_ -> generates(all));
-    if (stored.isEmpty()) {
-      return List.of();
-    }
-    RunRecord now = RunRecord.of(out, path, all.filter(RunRecord::isCommitted), flags);
-    List<String> missing = stored.get().missingIn(now, out);
-    if (!missing.isEmpty()) {
-      notes.accept(
-          Printable.line(
-              "warning: this run lacks options that are stored in %s. To keep them, add: %s"
-                  .formatted(out, String.join(" ", missing))));
-    }
-    return stored.get().missingIn(now.withChecksOf(stored.get()), out);
-  }
-
   /** Whether its tests get strict checks unless the user says otherwise. */
   public boolean hasStrictChecks() {
     return stored().map(RunRecord::strictChecks).orElse(true);
@@ -215,24 +187,12 @@ public record CommittedFolder(Path out) {
     return !all.get(Options.ONLY_CHECK) && !all.get(Options.ONLY_MEASURE);
   }
 
-  /** A run that fails keeps the stored options, as far as its suites allow that. */
-  private RunRecord replacing(RunRecord before, RunRecord now, ProjectJob.Outcome outcome) {
-    ProjectReport report = outcome.report();
-    boolean keptSuites =
-        !report.changes().isEmpty() || !report.failures().isEmpty() || report.interrupted();
-    return keptSuites && !report.omittedOptions().isEmpty()
-        ? before
-        : (outcome.status() == ExitStatus.DECIDED ? now : now.withChecksOf(before))
-            .widenedBy(before, out);
-  }
-
   /**
    * Records a run, and tells Git what to ignore.
    *
    * @param flags for clang, with paths from the output folder
    */
   public void afterRun(
-      ProjectJob.Outcome outcome,
       Path path,
       RunConfiguration configuration,
       List<String> flags,
@@ -244,10 +204,13 @@ public record CommittedFolder(Path out) {
     Settings all = configuration.settings();
     OutputFolder folder = new OutputFolder(out, "", true);
     if (generates(all)) {
-      RunRecord now =
-          RunRecord.of(out, path, configuration.given().filter(RunRecord::isCommitted), flags);
+      Settings given =
+          configuration.given().filter(it -> RunRecord.isCommitted(it) || RunRecord.isCommand(it));
+      RunRecord now = RunRecord.of(out, path, given, flags);
       RunRecord whole =
-          stored().map(it -> replacing(it, now.withDefaultsOf(it), outcome)).orElse(now);
+          stored()
+              .map(it -> it.without(all.all(Options.FORGET), out).followedBy(now, out))
+              .orElse(now);
       folder.store(OutputFile.text(Manifest.OPTIONS_FILE, RecordJson.write(whole), false));
       append(ATTRIBUTES.path(), new String(ATTRIBUTES.content(), StandardCharsets.UTF_8));
       append(ATTRIBUTES.path(), MERGE_DRIVER);

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -17,6 +17,8 @@ import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
+import org.farkas.job.options.Values;
+import org.farkas.job.output.Manifest;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,6 +35,15 @@ public record RunRecord(
     Map<String, List<String>> options,
     List<String> flags,
     boolean strictChecks) {
+  /** With {@code --forget}, the name of all options and flags together. */
+  static final String ALL = "all";
+
+  /** With {@code --forget}, the name of the flags after {@code --}. */
+  private static final String FLAGS = "flags";
+
+  /** Stands for a shell command, which may hold secrets, and which no later run may use. */
+  private static final String COMMAND = "COMMAND";
+
   private static final int FORMAT = 1;
 
   /** Options that say what is tested and how it is built, besides all those about inputs. */
@@ -56,19 +67,23 @@ public record RunRecord(
           Options.ASSERT_CALLS,
           Options.STRICT_CHECKS);
 
-  /** These judge or place the suites, and change none. */
-  private static final Set<String> OF_CHECKS =
-      Stream.of(Options.REQUIRE, Options.REQUIRE_EXISTING, Options.REQUIREMENTS, Options.INSTALL)
-          .map(Option::name)
-          .collect(Collectors.toSet());
-
-  /** Whether a check needs a value. Shell commands are never taken from these files. */
+  /** Whether later runs apply a value. Maven's goal {@code check} does not install for one run. */
   static boolean isCommitted(Setting setting) {
     Option<?> option = setting.option();
+    if (option.equals(Options.INSTALL)) {
+      return setting.text().equals("true");
+    }
     return OF_SUITES.contains(option)
         || option.group() == Option.Group.CODE
         || option.group() == Option.Group.INPUTS
-        || (option.equals(Options.BUILD) && setting.text().matches("none|cmake|meson|autotools"));
+        || (option.equals(Options.BUILD) && !isCommand(setting));
+  }
+
+  /** Whether a value is for the shell. A record only says that there was one. */
+  static boolean isCommand(Setting setting) {
+    return setting.option().equals(Options.TEST_COMMAND)
+        || (setting.option().equals(Options.BUILD)
+            && !setting.text().matches("|none|cmake|meson|autotools"));
   }
 
   /** Whether a value only steers the search, but is part of the keys of cached results. */
@@ -91,7 +106,7 @@ public record RunRecord(
                     .add(
                         withPaths(
                             it.option(),
-                            it.text(),
+                            isCommand(it) ? COMMAND : it.text(),
                             each ->
                                 each.startsWith("/")
                                         && !Path.of(each)
@@ -101,40 +116,77 @@ public record RunRecord(
     return new RunRecord(FORMAT, relative.apply(path.toString()), options, flags, true);
   }
 
-  RunRecord withDefaultsOf(RunRecord earlier) {
-    return new RunRecord(format, path, options, flags, earlier.strictChecks);
+  boolean hasPath(Path other, Path out) {
+    return ProjectFiles.real(out).resolve(path).normalize().equals(ProjectFiles.real(other));
   }
 
-  /** The arguments that another record lacks, as the user would type them. */
-  List<String> missingIn(RunRecord other, Path out) {
-    Map<String, List<String>> missing = new TreeMap<>(options);
-    missing.replaceAll(
-        (name, texts) ->
-            texts.stream()
-                .filter(
-                    it ->
-                        !it.equals("false")
-                            && !other.options.getOrDefault(name, List.of()).contains(it))
-                .toList());
-    missing
-        .keySet()
-        .removeIf(
-            it ->
-                other.options.containsKey(it)
-                    && (OF_CHECKS.contains(it) || it.equals(Options.INCLUDE.name())));
-    Stream<String> ofClang =
-        other.flags.containsAll(flags)
-            ? Stream.empty()
-            : Stream.concat(
-                Stream.of("--"),
-                flags.stream()
-                    .map(
-                        it -> it.matches("-I[^/].*") ? "-I" + resolved(out, it.substring(2)) : it));
-    return Stream.concat(
-            new RunRecord(format, path, missing, flags, strictChecks)
-                .settings(out, _ -> true).entries().stream().map(RunRecord::argument),
-            ofClang.map(Shell::word))
-        .toList();
+  /**
+   * Refuses a value of {@code --forget} that is a mistake. An option that is already removed is
+   * none, so that a script can repeat its command.
+   */
+  static void requireKnown(String forgotten, Optional<RunRecord> stored, Path out) {
+    String name = forgotten.split("=", 2)[0];
+    if (!List.of(ALL, FLAGS).contains(forgotten)
+        && Options.named(name).isEmpty()
+        && stored.filter(it -> it.options.containsKey(name)).isEmpty()) {
+      throw Values.bad(
+          "--forget '%s' names no option".formatted(forgotten),
+          "write it like require, exclude=GLOB, flags or all; the stored options are in "
+              + out.resolve(Manifest.OPTIONS_FILE));
+    }
+  }
+
+  /** The same without what {@code --forget} names: NAME, NAME=VALUE, or NAME=KEY for a mapping. */
+  RunRecord without(List<String> forgotten, Path out) {
+    if (forgotten.contains(ALL)) {
+      return new RunRecord(format, path, Map.of(), List.of(), strictChecks);
+    }
+    RunRecord kept =
+        keeping(
+            (name, text) -> {
+              String typed =
+                  Options.named(name)
+                      .map(option -> withPaths(option, text, it -> resolved(out, it)))
+                      .orElse(text);
+              return Stream.of(name, name + "=" + typed, name + "=" + key(typed))
+                  .noneMatch(forgotten::contains);
+            });
+    return new RunRecord(
+        format, path, kept.options, forgotten.contains(FLAGS) ? List.of() : flags, strictChecks);
+  }
+
+  /** The values that stay if a later run has those of another record. */
+  RunRecord notReplacedBy(RunRecord later) {
+    return keeping(
+        (name, text) -> later.values(name).noneMatch(other -> replaces(name, other, text)));
+  }
+
+  private static boolean replaces(String name, String later, String earlier) {
+    Option<?> option = Options.named(name).orElseThrow();
+    return switch (option.form()) {
+      case SWITCH, VALUE, PATH, WHOLE_LIST -> true;
+      // Two versions of a library must not meet on the class path.
+      case LIST, PATHS -> later.equals(earlier) || option.equals(Options.CLASS_PATH);
+      case PAIRS, BY_NAME -> key(later).equals(key(earlier));
+    };
+  }
+
+  private static String key(String text) {
+    return text.split("=", 2)[0].strip();
+  }
+
+  /** Each criterion of a requirement is a value of its own. */
+  private Stream<String> values(String name) {
+    boolean isPairs = Options.named(name).filter(it -> it.form() == Option.Form.PAIRS).isPresent();
+    return options.getOrDefault(name, List.of()).stream()
+        .flatMap(it -> isPairs ? Stream.of(it.split(",", -1)) : Stream.of(it));
+  }
+
+  private RunRecord keeping(BiPredicate<String, String> isKept) {
+    Map<String, List<String>> kept = new TreeMap<>(options);
+    kept.replaceAll((name, _) -> values(name).filter(it -> isKept.test(name, it)).toList());
+    kept.values().removeIf(List::isEmpty);
+    return new RunRecord(format, path, kept, flags, strictChecks);
   }
 
   static String argument(Setting setting) {
@@ -142,31 +194,29 @@ public record RunRecord(
         setting.option().flag() + (setting.text().equals("true") ? "" : "=" + setting.text()));
   }
 
-  /** The same with those options of another record that change no suite, where it has none. */
-  RunRecord withChecksOf(RunRecord other) {
-    Map<String, List<String>> all = new TreeMap<>(other.options);
-    all.keySet().retainAll(OF_CHECKS);
-    all.putAll(options);
-    return new RunRecord(format, path, all, flags, strictChecks);
-  }
-
-  /** A run of some files must not make later checks skip the others. */
-  RunRecord widenedBy(RunRecord before, Path out) {
-    Path outer = ProjectFiles.real(out).resolve(before.path).normalize();
-    if (!ProjectFiles.real(out).resolve(path).normalize().startsWith(outer)) {
+  /** What is stored after a later run. A run of some files must not make checks skip the others. */
+  RunRecord followedBy(RunRecord later, Path out) {
+    boolean isWithin =
+        ProjectFiles.real(out)
+            .resolve(later.path)
+            .normalize()
+            .startsWith(ProjectFiles.real(out).resolve(path).normalize());
+    if (isWithin && !later.path.equals(path) && !later.path.endsWith(".json")) {
       return this;
     }
-    if (!path.equals(before.path) && !path.endsWith(".json")) {
-      return before;
+    Map<String, List<String>> all = new TreeMap<>(notReplacedBy(later).options);
+    later.options.forEach((name, texts) -> all.merge(name, texts, RunRecord::union));
+    if (isWithin) {
+      all.computeIfPresent(
+          Options.INCLUDE.name(),
+          (name, now) -> options.containsKey(name) ? union(options.get(name), now) : null);
     }
-    Map<String, List<String>> all = new TreeMap<>(options);
-    all.computeIfPresent(
-        Options.INCLUDE.name(),
-        (name, now) ->
-            Optional.ofNullable(before.options.get(name))
-                .map(old -> Stream.concat(old.stream(), now.stream()).distinct().toList())
-                .orElse(null));
-    return new RunRecord(format, path, all, flags, strictChecks);
+    return new RunRecord(
+        format, later.path, all, later.flags.isEmpty() ? flags : later.flags, strictChecks);
+  }
+
+  private static List<String> union(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
   }
 
   private static String withPaths(Option<?> option, String text, UnaryOperator<String> path) {

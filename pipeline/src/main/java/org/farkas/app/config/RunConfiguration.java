@@ -114,14 +114,8 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
    * @param criterion the names of the criteria, with the required ones
    */
   public ProjectOptions projectOptions(String criterion, Optional<Supplier<Cluster>> cluster) {
-    return projectOptions(criterion, cluster, List.of());
-  }
-
-  /** The same for a run that lacks some options of its committed suites. */
-  public ProjectOptions projectOptions(
-      String criterion, Optional<Supplier<Cluster>> cluster, List<String> omitted) {
     return options(
-        criterion, Runtime.getRuntime().availableProcessors(), justifications(), cluster, omitted);
+        criterion, Runtime.getRuntime().availableProcessors(), justifications(), cluster);
   }
 
   /**
@@ -137,7 +131,12 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
       }
     }
     for (Option<?> option :
-        List.of(Options.ACCEPT_ONLY, Options.PRUNE, Options.POLISH, Options.ONLY_CHECK)) {
+        List.of(
+            Options.ACCEPT_ONLY,
+            Options.PRUNE,
+            Options.POLISH,
+            Options.FORGET,
+            Options.ONLY_CHECK)) {
       if (given.has(option)) {
         throw Values.bad(
             (option.equals(Options.ONLY_CHECK) ? "farkas check" : option.flag())
@@ -152,8 +151,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
     }
     boolean required = settings().has(Options.REQUIRE);
     return ignoring(List.of(Options.EXISTING))
-        .options(
-            criterion, 1, required ? justifications() : List.of(), Optional.empty(), List.of());
+        .options(criterion, 1, required ? justifications() : List.of(), Optional.empty());
   }
 
   private List<Justification> justifications() {
@@ -164,8 +162,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
       String criterion,
       int defaultJobs,
       List<Justification> justifications,
-      Optional<Supplier<Cluster>> cluster,
-      List<String> omitted) {
+      Optional<Supplier<Cluster>> cluster) {
     return settings()
         .convert(
             all ->
@@ -178,7 +175,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
                     all.find(Options.TOTAL_BUDGET).orElse(0L),
                     RunOptions.jobs(all, defaultJobs),
                     all.get(Options.DETERMINISTIC),
-                    SuitePolicy.of(all, omitted),
+                    SuitePolicy.of(all),
                     all.get(Options.FORCE) && !all.get(Options.ONLY_CHECK),
                     RunOptions.requirements(all),
                     justifications,

@@ -155,6 +155,12 @@ public final class Options {
           .help(
               "Exit with 1 below this coverage, such as mcdc=100,branch=95.",
               "Infeasible and justified targets do not count.");
+  public static final Option<String> FORGET =
+      text("forget", "NAME[=VALUE]", RUN, LIST, COMMAND_LINE, SAME_RESULTS)
+          .help(
+              "Remove a stored option, such as require (repeatable).",
+              "'exclude=GLOB' removes one value, 'flags' the flags after --, and 'all'"
+                  + " everything.");
   public static final Option<Boolean> ACCEPT =
       toggle("accept", RUN, PROJECT, SAME_RESULTS)
           .help("Rewrite or drop the committed tests that fail or no longer apply.");
@@ -181,9 +187,9 @@ public final class Options {
   public static final Option<String> FORMAT =
       text("format", "NAMES", RUN, WHOLE_LIST, PROJECT, SAME_RESULTS)
           .help(
-              "Reports for OUT/report, separated by commas: html, lcov, lcov-mcdc, cobertura,"
-                  + " sarif, junit, evidence or none.",
-              "Each includes html, which is the default for a project.");
+              "Reports for OUT/report, such as lcov,sarif (default: html).",
+              "The choices are html, lcov, lcov-mcdc, cobertura, sarif, junit, evidence and none."
+                  + " Each includes html. Only a project has a default.");
   public static final Option<Boolean> ALL_FINDINGS =
       toggle("all-findings", RUN, PROJECT, SAME_RESULTS).help("Also list the less likely faults.");
   public static final Option<String> SPARK =

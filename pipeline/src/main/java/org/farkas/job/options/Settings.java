@@ -64,6 +64,11 @@ public record Settings(List<Setting> entries) {
     return new Settings(entries.stream().filter(kept).toList());
   }
 
+  /** Adds values that replace none. */
+  public Settings followedBy(Settings more) {
+    return new Settings(Stream.concat(entries.stream(), more.entries.stream()).toList());
+  }
+
   /** Puts another layer on top. */
   public Settings overriddenBy(Settings upper) {
     return overriddenBy(upper, name -> name);
@@ -77,7 +82,7 @@ public record Settings(List<Setting> entries) {
   public Settings overriddenBy(Settings upper, Function<String, Object> identity) {
     Settings kept =
         filter(each -> upper.entries.stream().noneMatch(other -> other.replaces(each, identity)));
-    return new Settings(Stream.concat(kept.entries.stream(), upper.entries.stream()).toList());
+    return kept.followedBy(upper);
   }
 
   /**

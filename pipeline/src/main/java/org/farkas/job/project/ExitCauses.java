@@ -43,11 +43,6 @@ final class ExitCauses {
   }
 
   private void adviseOnChanges() {
-    if (!report.omittedOptions().isEmpty()) {
-      advice.add(
-          "Run it again with the stored options: " + String.join(" ", report.omittedOptions()));
-      return;
-    }
     if (report.changes().stream().anyMatch(ModuleReport.Change::edited)) {
       advice.add(
           "Edited tests are yours to fix; --accept --force would discard all edits, also"

@@ -122,8 +122,7 @@ public final class ProjectJob {
             project.measurement().map(each -> each.run(options.onlyMeasures())),
             project.orphanedTests(),
             project.libraries(),
-            project.build(),
-            options.policy().omittedOptions());
+            project.build());
     if (!options.policy().acceptOnly().isEmpty() && !report.changes().isEmpty()) {
       user.note(
           "--accept-only %s does not accept the tests listed below"

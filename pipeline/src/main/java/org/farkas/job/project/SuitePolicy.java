@@ -18,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
  * @param acceptOnly patterns for the names of tests and functions; they limit {@code accept}
  * @param polish whether new tests replace the unedited ones, starting from their inputs
  * @param checks whether it is {@code farkas check}, which changes no suite
- * @param omittedOptions the stored ones that the run lacks, which may be why tests fail
  * @param lines only their targets are searched, unless there are none
  * @param ignoresInstalled whether only the Java suites in the output folder run
  */
@@ -29,35 +28,26 @@ public record SuitePolicy(
     boolean prune,
     boolean polish,
     boolean checks,
-    List<String> omittedOptions,
     Set<Integer> lines,
     boolean ignoresInstalled) {
   public static final SuitePolicy KEEP =
-      new SuitePolicy(false, List.of(), false, false, false, List.of(), Set.of(), false);
+      new SuitePolicy(false, List.of(), false, false, false, Set.of(), false);
 
   private static final String UNPOLISHED =
       "the time was too short to polish some tests; --polish with a longer budget finishes"
           + " those that you have not edited";
 
-  public static SuitePolicy of(Settings settings, List<String> omittedOptions) {
+  public static SuitePolicy of(Settings settings) {
     List<String> patterns = settings.all(Options.ACCEPT_ONLY);
     return settings.get(Options.ONLY_CHECK)
         ? new SuitePolicy(
-            false,
-            List.of(),
-            false,
-            false,
-            true,
-            omittedOptions,
-            Set.of(),
-            settings.get(Options.ONLY_OWN_SUITES))
+            false, List.of(), false, false, true, Set.of(), settings.get(Options.ONLY_OWN_SUITES))
         : new SuitePolicy(
             settings.get(Options.ACCEPT) && patterns.isEmpty(),
             patterns,
             settings.get(Options.PRUNE),
             settings.get(Options.POLISH),
             false,
-            omittedOptions,
             Stream.of(settings.get(Options.ONLY_LINES).split(",", -1))
                 .filter(it -> !it.isEmpty())
                 .map(Integer::valueOf)

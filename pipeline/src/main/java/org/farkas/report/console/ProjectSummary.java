@@ -272,24 +272,16 @@ public final class ProjectSummary {
       line(Summary.unlikelyFaults(unlikely.size(), "project.json") + ", or pass --all-findings");
     }
     lists.list(
-        style.attention("Changed behaviour") + remedy("--accept rewrites the expectations"),
+        style.attention("Changed behaviour") + " (--accept rewrites the expectations)",
         changes(true),
         MAX_LISTED,
         lists::item);
     lists.list(
         style.attention("Cannot compare")
-            + remedy("generate adapts these tests if it can; --accept drops the rest"),
+            + " (generate adapts these tests if it can; --accept drops the rest)",
         changes(false),
         MAX_LISTED,
         lists::item);
-  }
-
-  private String remedy(String usual) {
-    return " (%s)"
-        .formatted(
-            report.omittedOptions().isEmpty()
-                ? usual
-                : "the suites were generated with other options");
   }
 
   private List<String> changes(boolean compared) {

@@ -22,7 +22,7 @@ class ProjectOptionsTest {
         180_000,
         2,
         deterministic,
-        SuitePolicy.of(Settings.NONE, List.of()),
+        SuitePolicy.of(Settings.NONE),
         false,
         List.of(),
         List.of(),
