@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.testing.Modules;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -131,5 +132,103 @@ class OneOwnerTest {
     assertThat(SOURCES.keySet().stream().filter(name -> has.test(SOURCES.get(name))))
         .as(mechanism)
         .containsExactlyInAnyOrderElementsOf(owners);
+  }
+
+  /** Any other class must go through {@code OwnedFiles}, which spares the user's files. */
+  @Test
+  void onlyOwnedFilesDeletesOutsideTemporaryFoldersAndCaches() {
+    List<String> inTemporaryFolders =
+        List.of(
+            "Campaign",
+            "CatchStyle",
+            "ClangDriver",
+            "CompilerLog",
+            "CompilerQuery",
+            "CompilerWrapper",
+            "CopiedBuild",
+            "DependencyLog",
+            "EmittedFunctions",
+            "EnvironmentProbe",
+            "HiddenNames",
+            "ImageBuilder",
+            "JdkPatch",
+            "JoinedSource",
+            "NativeBuild",
+            "PortableRunner",
+            "ReplayServer",
+            "Revision",
+            "Runner",
+            "ScratchFolder",
+            "SuiteCompiler",
+            "TaskRounds",
+            "TaskRun");
+    List<String> inCaches =
+        List.of(
+            "HostHeaders",
+            "LibraryBitcode",
+            "NativeLibraries",
+            "ObjectCache",
+            "OpenMpHeader",
+            "ReplayRuntime",
+            "SparkDriver");
+    List<String> afterReserving = List.of("ClausalProof");
+
+    assertThat(
+            classesWith(
+                "Files(\\.|::)(delete|deleteIfExists|move)\\b|(?i:file)(\\(\\))?\\.(delete|renameTo|deleteOnExit)\\("))
+        .contains("OwnedFiles")
+        .isSubsetOf(
+            Stream.of(List.of("OwnedFiles"), inTemporaryFolders, inCaches, afterReserving)
+                .flatMap(List::stream)
+                .toList());
+  }
+
+  /** These classes write by themselves only into temporary folders, or to paths they reserved. */
+  @Test
+  void aClassThatKnowsAFolderOfTheUserWritesThereThroughOwnedFiles() {
+    List<String> knowing =
+        classesWith(
+            "\\b(OutputFolder|ProjectLayout|CommittedFolder|TestFolder|OwnedFiles|Options\\.(OUT|EXPORT\\w*))\\b|\\.(out|export|testFolder)\\(\\)");
+
+    assertThat(
+            classesWith(
+                "Files(\\.|::)(write|writeString|copy|newOutputStream|newBufferedWriter|newByteChannel)\\b|new"
+                    + " (FileOutputStream|FileWriter|RandomAccessFile)\\(|redirect(Output|Error)\\((?!(\\w+\\.)?Redirect\\.(DISCARD|INHERIT))"))
+        .filteredOn(knowing::contains)
+        .contains("OwnedFiles")
+        .isSubsetOf(
+            "OwnedFiles",
+            "BuildWorkspace",
+            "CLibrary",
+            "PathsFile",
+            "ProgramExport",
+            "Shipment",
+            "TaskArchive",
+            "TestWorkspace");
+  }
+
+  /** Each of these classes reads a file before it changes it, or has created the folder. */
+  @Test
+  void fewClassesMayVouchForAFile() {
+    assertThat(
+            classesWith("OwnedFiles(\\.|::)(rewrite|remove|addTemporaryFolder|withoutRecord)\\b"))
+        .containsExactlyInAnyOrder(
+            "Backup",
+            "CommittedFolder",
+            "DiffJob",
+            "LinkWrappers",
+            "MergeCommand",
+            "ModuleServices",
+            "OldBuild",
+            "OutputFolder",
+            "ScratchFolder",
+            "SuiteFormatter",
+            "TaskRun",
+            "TestFolder");
+  }
+
+  private static List<String> classesWith(String sign) {
+    Predicate<String> has = Pattern.compile(sign).asPredicate();
+    return SOURCES.keySet().stream().filter(name -> has.test(SOURCES.get(name))).toList();
   }
 }

@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,11 +10,11 @@ import java.util.Optional;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.BranchMerge;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.OwnedFiles;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Values;
-import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -61,14 +62,13 @@ final class MergeCommand extends Subcommand {
     }
     Optional<String> merged =
         BranchMerge.of(files.get(3), texts.get(0), texts.get(1), texts.get(2));
-    merged.ifPresent(
-        it ->
-            new OutputFolder(ours.resolveSibling(""), "", true)
-                .store(
-                    new OutputFile(
-                        String.valueOf(ours.getFileName()),
-                        it.getBytes(StandardCharsets.ISO_8859_1),
-                        false)));
+    try {
+      if (merged.isPresent()) {
+        OwnedFiles.rewrite(ours, merged.get().getBytes(StandardCharsets.ISO_8859_1));
+      }
+    } catch (IOException e) {
+      throw new OutputFolder(ours.resolveSibling(""), "", true).notWritable(e);
+    }
     return merged.isPresent() ? ExitStatus.DECIDED : ExitStatus.OPEN;
   }
 

@@ -19,6 +19,7 @@ import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
+import org.farkas.base.OwnedFiles;
 
 /**
  * A folder for files that nobody needs later; deleted when closed. Its process holds a lock in it,
@@ -51,6 +52,7 @@ public final class ScratchFolder implements AutoCloseable {
     try {
       Path path = Files.createTempDirectory(parent, PREFIX);
       OPEN.add(path);
+      OwnedFiles.addTemporaryFolder(path);
       ScratchFolder folder = new ScratchFolder(path, lock(path));
       deleteAbandoned(parent, Files.getOwner(path));
       return folder;
@@ -119,6 +121,7 @@ public final class ScratchFolder implements AutoCloseable {
 
   @Override
   public void close() {
+    OwnedFiles.removeTemporaryFolder(path);
     delete(path);
     try {
       lock.close();

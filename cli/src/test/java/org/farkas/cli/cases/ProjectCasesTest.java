@@ -91,7 +91,7 @@ class ProjectCasesTest extends ProjectFixture {
   private List<String> arguments(String command) {
     List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
     words.replaceAll(it -> it.startsWith(".") ? root().resolve(it).normalize().toString() : it);
-    if (words.getFirst().matches("generate|check|diff")) {
+    if (words.getFirst().matches("generate|check|diff") && !words.contains("--out")) {
       words.add(1, "--out=" + output());
     }
     return words;

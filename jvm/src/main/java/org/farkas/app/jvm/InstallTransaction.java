@@ -15,7 +15,6 @@ import org.farkas.app.jvm.install.BuildTrial;
 import org.farkas.app.jvm.install.SuiteFormatter;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.base.Budget;
-import org.farkas.base.DebugLog;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -78,8 +77,8 @@ final class InstallTransaction {
             .forEach(it -> reject(it, "has not passed in your build"));
       }
     }
-    if (kept && rejected.isEmpty() && !log.toFile().delete()) {
-      DebugLog.log("no %s to delete", log);
+    if (kept && rejected.isEmpty()) {
+      new OutputFolder(out, "", true).delete(String.valueOf(log.getFileName()));
     }
   }
 

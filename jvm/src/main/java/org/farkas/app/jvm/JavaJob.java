@@ -71,7 +71,9 @@ public final class JavaJob {
         new FileFilter(settings.all(Options.INCLUDE), settings.all(Options.EXCLUDE));
     project.existing().ifPresent(_ -> ExistingTests.requireMeasurable(options.criterion()));
     if (input.isProject()) {
-      new OutputFolder(options.out(), "", true).check();
+      OutputFolder out = new OutputFolder(options.out(), "", true);
+      out.requireFitForProject();
+      out.check();
       new CommittedFolder(options.out())
           .adviceToUntrack()
           .filter(_ -> project.writesSuites())

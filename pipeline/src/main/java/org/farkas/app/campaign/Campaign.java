@@ -230,7 +230,7 @@ public final class Campaign implements Cluster {
   private Project.Done store(String file, Parcel parcel, Path archive, Map<Path, String> sent) {
     String json = receive(file, archive);
     try {
-      TaskArchive.unpack(archive, command.out().resolve(parcel.folder()), sent);
+      TaskArchive.unpack(archive, command.out(), parcel.folder(), sent);
       Files.delete(archive);
     } catch (IOException e) {
       throw notCopied(e);

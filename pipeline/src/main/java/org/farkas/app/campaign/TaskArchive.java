@@ -58,12 +58,14 @@ final class TaskArchive {
   }
 
   /**
-   * Makes a folder hold the archive's files.
+   * Makes a subfolder of the output hold the archive's files.
    *
    * @param replaced from {@link #hashesIn}; these files are deleted unless the archive has them
    * @throws DiagnosticException if one of them was edited since then; nothing is written
    */
-  static void unpack(Path archive, Path folder, Map<Path, String> replaced) throws IOException {
+  static void unpack(Path archive, Path out, String subfolder, Map<Path, String> replaced)
+      throws IOException {
+    Path folder = out.resolve(subfolder);
     replaced.forEach(
         (file, hash) -> {
           if (Files.exists(file) && !ContentHash.ofFile(file).equals(hash)) {
@@ -73,7 +75,7 @@ final class TaskArchive {
                 "run the command again");
           }
         });
-    OutputFolder output = new OutputFolder(folder, "", true);
+    OutputFolder output = new OutputFolder(out, "", true);
     Set<Path> stale = new HashSet<>(replaced.keySet());
     try (ZipFile zip = new ZipFile(archive.toFile())) {
       List<? extends ZipEntry> entries =
@@ -88,13 +90,13 @@ final class TaskArchive {
         if (!folder.resolve(name).normalize().startsWith(folder)) {
           throw new IOException("the name %s leads out of %s".formatted(name, folder));
         }
-        output.store(new OutputFile(name, zip.getInputStream(entry).readAllBytes(), false));
+        output.store(
+            new OutputFile(
+                subfolder + "/" + name, zip.getInputStream(entry).readAllBytes(), false));
         stale.remove(folder.resolve(name));
       }
     }
-    for (Path file : stale) {
-      Files.deleteIfExists(file);
-    }
+    stale.forEach(file -> output.delete(out.relativize(file).toString()));
   }
 
   static Map<Path, String> hashesIn(Path folder) throws IOException {

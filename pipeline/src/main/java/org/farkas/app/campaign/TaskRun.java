@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
+import org.farkas.base.OwnedFiles;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.CrashReport;
@@ -42,6 +43,7 @@ final class TaskRun implements UserInterface {
       throws IOException {
     long startNanos = System.nanoTime();
     TaskRun user = new TaskRun(mirror);
+    OwnedFiles.addTemporaryFolder(mirror);
     Path task = folder.resolve("task.zip");
     TaskOrder order = TaskArchive.message(task, TaskOrder.class);
     Thread.currentThread().setName(order.name()); // for top -H
@@ -56,7 +58,8 @@ final class TaskRun implements UserInterface {
       Shipment.unpack(order.files(), mirror);
       if (output.isPresent()) {
         // This also removes what an earlier attempt left.
-        TaskArchive.unpack(task, output.get(), TaskArchive.hashesIn(output.get()));
+        TaskArchive.unpack(
+            task, place.of(order.out()), order.folder(), TaskArchive.hashesIn(output.get()));
       }
       json = RecordJson.write(work.apply(place));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {

@@ -1,5 +1,6 @@
 package org.farkas.app.committed;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.OwnedFiles;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.Shell;
 import org.farkas.base.json.RecordJson;
@@ -259,8 +261,14 @@ public record CommittedFolder(Path out) {
     }
   }
 
-  /** What to do about the results of an earlier release. Ask before a run writes the folder. */
+  /** What to do about results that Git would track. Ask before a run writes the folder. */
   public Optional<String> adviceToUntrack() {
+    if (!exists() && isForeign(IGNORE)) {
+      return Optional.of(
+          out.resolve(IGNORE)
+              + " is yours, so Farkas adds no rules to it. To commit only the suites, give --out a"
+              + " folder of its own.");
+    }
     return Optional.of(
             ("%1$s now gets a .gitignore. To untrack the results that you have committed, run:"
                     + " git rm -r -q --cached %1$s && git add %1$s")
@@ -276,16 +284,31 @@ public record CommittedFolder(Path out) {
 
   /** A block is known by its first line, so the team may edit the others. */
   private void append(String name, String block) {
-    String text = ProjectFiles.text(out.resolve(name), StandardCharsets.ISO_8859_1);
-    if (!text.contains(block.lines().findFirst().orElseThrow())) {
-      new OutputFolder(out, "", true)
-          .store(
-              new OutputFile(
-                  name,
-                  (text + (text.isEmpty() ? "" : "\n") + block)
-                      .getBytes(StandardCharsets.ISO_8859_1),
-                  false));
+    Path file = out.resolve(name);
+    String text = ProjectFiles.text(file, StandardCharsets.ISO_8859_1);
+    try {
+      if (!isForeign(name) && !text.contains(heading(block))) {
+        OwnedFiles.rewrite(
+            file,
+            (text + (text.isEmpty() ? "" : "\n") + block).getBytes(StandardCharsets.ISO_8859_1));
+      }
+    } catch (IOException e) {
+      throw new OutputFolder(out, "", true).notWritable(e);
     }
+  }
+
+  /** Whether a file of rules for Git is the user's own. Farkas's rules could hide their files. */
+  private boolean isForeign(String name) {
+    Path file = out.resolve(name);
+    String text = ProjectFiles.text(file, StandardCharsets.ISO_8859_1);
+    return Files.isSymbolicLink(file)
+        || (Files.exists(file)
+            && Stream.of(IGNORED, new String(ATTRIBUTES.content(), StandardCharsets.UTF_8))
+                .noneMatch(block -> text.contains(heading(block))));
+  }
+
+  private static String heading(String block) {
+    return block.lines().findFirst().orElseThrow();
   }
 
   private OutputFile read(Path file) {

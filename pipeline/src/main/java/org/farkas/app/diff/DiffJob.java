@@ -1,6 +1,9 @@
 package org.farkas.app.diff;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +26,8 @@ import java.util.regex.Pattern;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.OwnedFiles;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
@@ -121,14 +126,25 @@ public final class DiffJob {
         versions.files().stream()
             .filter(it -> !it.startsWith(folder.resolve(EVIDENCE)) && versions.differs(it))
             .toList();
-    if (!Files.exists(folder.resolve(".gitignore"))) {
-      store(".gitignore", "/.gitignore\n/diff.*\n/" + EVIDENCE + "/\n");
-    }
+    ignoreResults(folder.resolve(".gitignore"));
     write(
         new DiffReport(
             versions.name, List.of(), List.of(), List.of(), List.of("the run has not finished")),
         Map.of());
     out.deleteFolder(EVIDENCE);
+  }
+
+  /** The user's own rules stay. Those of a release without a record of its files are completed. */
+  private void ignoreResults(Path rules) {
+    String results = "/.gitignore\n/diff.*\n/" + EVIDENCE + "/\n";
+    try {
+      if (!Files.exists(rules, LinkOption.NOFOLLOW_LINKS)
+          || ProjectFiles.text(rules, StandardCharsets.UTF_8).equals(results)) {
+        OwnedFiles.rewrite(rules, (results + "/.farkas-*\n").getBytes(StandardCharsets.UTF_8));
+      }
+    } catch (IOException e) {
+      throw out.notWritable(e);
+    }
   }
 
   public void store(String path, String text) {

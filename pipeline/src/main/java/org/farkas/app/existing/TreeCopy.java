@@ -61,8 +61,12 @@ public final class TreeCopy {
         tree.copy(each, to.resolve(root.relativize(each)));
       }
       for (Path each : tree.suites) {
-        Files.createDirectories(to.resolve(each).resolveSibling(""));
-        Files.writeString(to.resolve(each), "");
+        // Below a link to an output folder elsewhere lies the user's own file.
+        Path file = ProjectFiles.real(to.resolve(each));
+        if (file.startsWith(ProjectFiles.real(to))) {
+          Files.createDirectories(file.resolveSibling(""));
+          Files.writeString(file, "");
+        }
       }
     } catch (IOException e) {
       throw FullDisk.caused(e, to)

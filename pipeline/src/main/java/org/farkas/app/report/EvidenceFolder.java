@@ -23,7 +23,7 @@ final class EvidenceFolder {
   private EvidenceFolder() {}
 
   /**
-   * Replaces the folder.
+   * Replaces the files of Farkas in the folder.
    *
    * @param copies by their paths, the contents of the output folder's files
    */
@@ -43,7 +43,10 @@ final class EvidenceFolder {
             .map(each -> line(ContentHash.ofBytes(each.getValue()), each.getKey()))
             .collect(Collectors.joining());
     reports.retain(NAME, Set.of());
-    files.forEach((path, bytes) -> reports.store(new OutputFile(NAME + "/" + path, bytes, false)));
+    reports.store(
+        files.entrySet().stream()
+            .map(it -> new OutputFile(NAME + "/" + it.getKey(), it.getValue(), false))
+            .toList());
     // Marks the folder as output, so that a project run does not take the suites for sources.
     reports.store(OutputFile.text(NAME + "/" + Manifest.FILE_NAME, "{}\n", false));
     // Written last, so that an incomplete folder has no checksums.

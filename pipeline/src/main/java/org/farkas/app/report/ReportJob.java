@@ -15,6 +15,7 @@ import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.job.output.OutputLayout;
 import org.farkas.report.ci.SarifReport;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.Evidence;
@@ -33,7 +34,7 @@ public final class ReportJob {
   private static final String FOLDER = "report";
 
   /** Holds the fingerprint of the results from which the reports were made. */
-  private static final String STAMP = ".farkas-results";
+  private static final String STAMP = OutputLayout.REPORT_STAMP;
 
   /** The same for the evidence folder, which is a record and is replaced only on request. */
   private static final String EVIDENCE_STAMP = ".farkas-evidence";
@@ -87,7 +88,7 @@ public final class ReportJob {
     Coverage coverage = read(_ -> checked);
     coverage.warnings().forEach(each -> user.note(Printable.line(each)));
     Coverage forCi = allFindings ? coverage : coverage.withLikelyFindings();
-    OutputFolder folder = new OutputFolder(results.path().resolve(FOLDER), "", true);
+    OutputFolder folder = folder();
     List<ReportFormat> formats = formats(asked);
     Set<String> written = new HashSet<>();
     for (ReportFormat format : formats) {
@@ -131,8 +132,7 @@ public final class ReportJob {
    * unchanged.
    */
   public List<Path> update(Set<ReportFormat> asked, boolean allFindings) {
-    boolean wanted =
-        !asked.isEmpty() || results.isProject() || Files.exists(file(ReportFormat.HTML));
+    boolean wanted = !asked.isEmpty() || results.isProject() || wasWritten(ReportFormat.HTML);
     if (!wanted || results.isEmpty()) {
       return List.of();
     }
@@ -181,8 +181,16 @@ public final class ReportJob {
             each ->
                 each == ReportFormat.HTML
                     || asked.contains(each)
-                    || (each != ReportFormat.EVIDENCE && Files.exists(file(each))))
+                    || (each != ReportFormat.EVIDENCE && wasWritten(each)))
         .toList();
+  }
+
+  private boolean wasWritten(ReportFormat format) {
+    return Files.exists(file(format)) && folder().mayWrite(format.file());
+  }
+
+  private OutputFolder folder() {
+    return new OutputFolder(results.path().resolve(FOLDER), "", true);
   }
 
   private Path file(ReportFormat format) {

@@ -3,6 +3,7 @@ package org.farkas.job.output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -19,7 +20,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class EditableFiles {
-  private static final String UNIT = "project";
 
   private final OutputFolder folder;
   private final SortedMap<String, SortedSet<String>> hashes;
@@ -30,7 +30,7 @@ public final class EditableFiles {
    * @param force whether edited files are overwritten
    */
   public EditableFiles(Path out, boolean force) {
-    this.folder = new OutputFolder(out, UNIT, force);
+    this.folder = new OutputFolder(out, Manifest.PROJECT, force);
     this.hashes = new TreeMap<>(folder.manifest().hashes());
   }
 
@@ -48,7 +48,7 @@ public final class EditableFiles {
     // A file that already has the new contents loses nothing.
     known.add(hash);
     Map<String, SortedSet<String>> both = Map.of(file.path(), known);
-    folder.requireUnedited(file.path(), new Manifest(UNIT, new TreeMap<>(both)));
+    folder.requireReplaceable(file, new Manifest(Manifest.PROJECT, new TreeMap<>(both)));
     hashes.putAll(both);
     storeManifest();
     replace(file);
@@ -93,13 +93,14 @@ public final class EditableFiles {
     }
   }
 
-  /** Deletes a file, whatever it holds. */
+  /** Says that a committed record names these files, which may have lost their signature. */
+  public synchronized void claim(List<String> paths) {
+    folder.claim(paths);
+  }
+
+  /** Deletes a file of Farkas, even if it was edited. */
   public synchronized void discard(String path) {
-    try {
-      Files.deleteIfExists(folder.path().resolve(path));
-    } catch (IOException e) {
-      throw folder.notWritable(e);
-    }
+    folder.delete(path);
     hashes.remove(path);
     storeManifest();
   }
@@ -117,16 +118,11 @@ public final class EditableFiles {
 
   /** Whether a file holds edits that must not be overwritten. */
   public synchronized boolean isEdited(String path) {
-    try {
-      folder.requireUnedited(path, manifest());
-      return false;
-    } catch (DiagnosticException _) {
-      return true;
-    }
+    return folder.isEdited(path, manifest());
   }
 
   private Manifest manifest() {
-    return new Manifest(UNIT, hashes);
+    return new Manifest(Manifest.PROJECT, hashes);
   }
 
   private void storeManifest() {

@@ -31,6 +31,9 @@ public record Manifest(String unit, SortedMap<String, SortedSet<String>> hashes)
   /** Marks the output of a project run also in a fresh clone, which has no manifest. */
   public static final String OPTIONS_FILE = "scenarios/farkas-options.json";
 
+  /** The unit of a project's manifest, which also lists files that Farkas only expects. */
+  static final String PROJECT = "project";
+
   static final Manifest EMPTY = new Manifest("", new TreeMap<>());
 
   public Manifest {
@@ -48,6 +51,11 @@ public record Manifest(String unit, SortedMap<String, SortedSet<String>> hashes)
     return Stream.of(content, plain)
         .map(ContentHash::ofBytes)
         .anyMatch(hashes.getOrDefault(path, Collections.emptySortedSet())::contains);
+  }
+
+  /** Whether it is the manifest of one function or class, and lists this path. */
+  boolean listsForUnit(String path) {
+    return !unit.equals(PROJECT) && hashes.containsKey(path);
   }
 
   Manifest with(Manifest other) {

@@ -5,36 +5,63 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
+import org.farkas.base.OwnedFiles;
 import org.farkas.base.ProjectFiles;
 
 /**
- * The folder of one unit's results. A file that was changed since Farkas wrote it is never
- * overwritten or deleted unless that is forced; files of an earlier run that are not needed any
- * more are deleted. Each file appears complete or not at all.
+ * A folder of results. {@link OwnedFiles} keeps the user's files in it safe. In addition, a file in
+ * its manifest that was changed since Farkas wrote it is not overwritten or deleted unless that is
+ * forced. Each file appears complete or not at all.
  *
  * @param unit what the results are about, as seen from the folder: {@code
  *     ../../src/pump.c:pump_step}
- * @param force whether edited files are overwritten
+ * @param force whether edited files of Farkas are overwritten
  */
 public record OutputFolder(Path folder, String unit, boolean force) {
   public Path path() {
     return folder;
+  }
+
+  private OwnedFiles files() {
+    return OwnedFiles.in(folder, new OutputLayout(folder));
+  }
+
+  /**
+   * Makes sure that a project run can take the folder. The run reserves some subfolders, and tells
+   * Git to ignore them, so at first they must hold nothing of the user's.
+   *
+   * @throws DiagnosticException if one does
+   */
+  public void requireFitForProject() {
+    files().requireWritable("project.json");
+    if (new OutputLayout(folder).isOfProject()) {
+      return;
+    }
+    OutputLayout.PROJECT_FOLDERS.stream()
+        .filter(name -> !new OutputLayout(folder.resolve(name)).isOfUnitOrReport())
+        .flatMap(name -> files().foreignBelow(name).stream())
+        .filter(path -> !path.contains("/."))
+        .findFirst()
+        .ifPresent(
+            path -> {
+              throw DiagnosticException.user(
+                  "output-foreign",
+                  "Farkas needs the folder %s for itself, but did not write %s"
+                      .formatted(folder.resolve(Path.of(path).getName(0)), folder.resolve(path)),
+                  "give --out a new or empty folder, such as " + folder.resolve("farkas"));
+            });
   }
 
   /**
@@ -45,8 +72,7 @@ public record OutputFolder(Path folder, String unit, boolean force) {
   public void check() {
     try {
       Files.createDirectories(folder);
-      Path probe = Files.createTempFile(folder, ".farkas", ".part");
-      Files.delete(probe);
+      OwnedFiles.remove(Files.createTempFile(folder, ".farkas", ".part"));
     } catch (IOException | InvalidPathException e) {
       throw notWritable(e);
     }
@@ -85,44 +111,28 @@ public record OutputFolder(Path folder, String unit, boolean force) {
    * @return their paths, in order
    */
   public List<Path> write(List<OutputFile> files) {
-    SequencedMap<String, byte[]> contents = new LinkedHashMap<>();
-    files.forEach(file -> contents.put(file.path(), file.content()));
     Manifest before = manifest();
-    for (String path : contents.keySet()) {
-      requireUnedited(path, before);
-    }
-    for (String path : before.paths()) {
-      requireUnedited(path, before);
-    }
-    try {
-      Manifest after = Manifest.of(unit, contents);
-      writeAtomically(Manifest.FILE_NAME, before.with(after).write());
-      List<Path> written = new ArrayList<>();
-      for (OutputFile file : files) {
-        written.add(writeAtomically(file.path(), file.content()));
-      }
-      for (String path : before.paths()) {
-        if (!contents.containsKey(path)) {
-          Files.deleteIfExists(folder.resolve(path));
-        }
-      }
-      writeAtomically(Manifest.FILE_NAME, after.write());
-      return written;
-    } catch (IOException e) {
-      throw notWritable(e);
-    }
+    before.paths().forEach(path -> requireUnedited(path, before));
+    update(files);
+    SequencedMap<String, byte[]> contents = contents(files);
+    before.paths().stream().filter(path -> !contents.containsKey(path)).forEach(this::delete);
+    store(OutputFile.text(Manifest.FILE_NAME, Manifest.of(unit, contents).write(), false));
+    return files.stream().map(file -> folder.resolve(file.path())).toList();
   }
 
   /** Writes some files, and keeps the others of the run before. */
   public void update(List<OutputFile> files) {
+    Manifest before = manifest();
+    files.forEach(file -> requireReplaceable(file, before));
+    String both = before.with(Manifest.of(unit, contents(files))).write();
+    store(OutputFile.text(Manifest.FILE_NAME, both, false));
+    store(files);
+  }
+
+  private static SequencedMap<String, byte[]> contents(List<OutputFile> files) {
     SequencedMap<String, byte[]> contents = new LinkedHashMap<>();
     files.forEach(file -> contents.put(file.path(), file.content()));
-    Manifest before = manifest();
-    contents.keySet().forEach(path -> requireUnedited(path, before));
-    store(
-        OutputFile.text(
-            Manifest.FILE_NAME, before.with(Manifest.of(unit, contents)).write(), false));
-    files.forEach(this::store);
+    return contents;
   }
 
   Manifest manifest() {
@@ -136,76 +146,100 @@ public record OutputFolder(Path folder, String unit, boolean force) {
     }
   }
 
-  void requireUnedited(String path, Manifest manifest) {
+  /** Fails if writing a file would lose one of the user, or an edit. */
+  void requireReplaceable(OutputFile file, Manifest manifest) {
+    change(
+        files -> {
+          if (differs(file.path(), manifest) && !files.holds(file.path(), file.content())) {
+            files.requireWritable(file.path());
+            requireUnedited(file.path(), manifest);
+          }
+        });
+  }
+
+  private void requireUnedited(String path, Manifest manifest) {
+    if (isEdited(path, manifest)) {
+      throw DiagnosticException.user(
+          "output-edited",
+          folder.resolve(path) + " was edited since Farkas wrote it, and would be overwritten",
+          "move it, choose another folder with --out, or use --force to overwrite it");
+    }
+  }
+
+  boolean isEdited(String path, Manifest manifest) {
+    return !force && differs(path, manifest);
+  }
+
+  private boolean differs(String path, Manifest manifest) {
     Path file = folder.resolve(path);
     try {
-      if (!force && Files.exists(file) && !manifest.wrote(path, Files.readAllBytes(file))) {
-        throw DiagnosticException.user(
-            "output-edited",
-            file + " was edited since Farkas wrote it, and would be overwritten",
-            "move it, choose another folder with --out, or use --force to overwrite it");
-      }
+      return Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+          && !(Files.isRegularFile(file) && manifest.wrote(path, Files.readAllBytes(file)));
     } catch (IOException e) {
       throw notWritable(e);
     }
   }
 
-  /** Writes a file that Farkas alone maintains, unless it has these contents already. */
+  /** Whether a path is free, or holds a file of Farkas. */
+  public boolean mayWrite(String path) {
+    return files().mayWrite(path);
+  }
+
+  /**
+   * Writes a file that Farkas alone maintains, unless it has these contents already.
+   *
+   * @throws DiagnosticException if a file of the user is in the way
+   */
   public void store(OutputFile file) {
-    try {
-      Path target = folder.resolve(file.path());
-      if (!Files.isRegularFile(target)
-          || !Arrays.equals(Files.readAllBytes(target), file.content())) {
-        writeAtomically(file.path(), file.content());
-      }
-    } catch (IOException e) {
-      throw notWritable(e);
-    }
+    store(List.of(file));
   }
 
-  /** Deletes what a subfolder holds, except the entries with these names. */
+  /** The same for several files, in their order. */
+  public void store(List<OutputFile> all) {
+    change(files -> files.write(contents(all)));
+  }
+
+  /** Returns the place of a file that is written piece by piece; see {@link OwnedFiles#reserve}. */
+  public Path reserve(String path) {
+    change(files -> files.reserve(path));
+    return folder.resolve(path);
+  }
+
+  void claim(List<String> paths) {
+    change(files -> files.claim(paths));
+  }
+
+  /** Deletes a file if it is from Farkas. */
+  public void delete(String path) {
+    change(files -> files.delete(path));
+  }
+
+  /** Deletes the files of Farkas in a subfolder, except in the entries with these names. */
   public void retain(String subfolder, Set<String> names) {
-    Path top = folder.resolve(subfolder);
-    if (!Files.isDirectory(top)) {
-      return;
-    }
-    try (Stream<Path> all = Files.walk(top)) {
-      for (Path each : all.skip(1).sorted(Comparator.reverseOrder()).toList()) {
-        if (!names.contains(top.relativize(each).getName(0).toString())) {
-          Files.delete(each);
-        }
-      }
-    } catch (IOException e) {
-      throw notWritable(e);
-    }
+    change(files -> files.deleteBelow(subfolder, names::contains));
   }
 
-  /** Deletes a subfolder with all that it holds, if it exists. */
+  /** Deletes the files of Farkas in a subfolder, and then the subfolder if it is empty. */
   public void deleteFolder(String subfolder) {
     retain(subfolder, Set.of());
+    change(_ -> OwnedFiles.deleteIfEmpty(folder.resolve(subfolder)));
+  }
+
+  /** Renames a subfolder if the new name is free, and it holds only files of Farkas. */
+  public void rename(String from, String to) {
+    change(files -> files.rename(from, to));
+  }
+
+  private interface Change {
+    void apply(OwnedFiles files) throws IOException;
+  }
+
+  private void change(Change change) {
     try {
-      Files.deleteIfExists(folder.resolve(subfolder));
+      change.apply(files());
     } catch (IOException e) {
       throw notWritable(e);
     }
-  }
-
-  private Path writeAtomically(String path, String content) throws IOException {
-    return writeAtomically(path, content.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private Path writeAtomically(String path, byte[] content) throws IOException {
-    Path file = folder.resolve(path);
-    Files.createDirectories(file.getParent());
-    // No temporary file of the platform's: those can only be read by their owner.
-    Path part = file.resolveSibling(".farkas-%d.part".formatted(ProcessHandle.current().pid()));
-    try {
-      Files.write(part, content);
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    } finally {
-      Files.deleteIfExists(part);
-    }
-    return file;
   }
 
   /** The error for a failed change of this folder. */

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.OwnedFiles;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -101,10 +102,10 @@ public final class OutputLock {
   private static void deleteIfEmpty(List<Path> folders) {
     try {
       for (Path each : folders) {
-        Files.delete(each);
+        OwnedFiles.deleteIfEmpty(each);
       }
     } catch (IOException _) {
-      // It holds results.
+      // An empty folder does no harm.
     }
   }
 

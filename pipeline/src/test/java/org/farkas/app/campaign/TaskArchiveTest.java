@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,17 +23,18 @@ class TaskArchiveTest {
     Files.writeString(remote.resolve("PumpTest.java"), "new");
     Path archive = folder.resolve("result.zip");
     TaskArchive.write(archive, new TaskOutcome(List.of(), List.of(), "", 0), Optional.of(remote));
-    Path local = Files.createDirectory(folder.resolve("local"));
-    Path test = Files.writeString(local.resolve("PumpTest.java"), "old");
+    new OutputFolder(folder, "", true).store(OutputFile.text("local/PumpTest.java", "old", true));
+    Path local = folder.resolve("local");
+    Path test = local.resolve("PumpTest.java");
     Map<Path, String> sent = TaskArchive.hashesIn(local);
 
     Files.writeString(test, "edited");
-    assertThatThrownBy(() -> TaskArchive.unpack(archive, local, sent))
+    assertThatThrownBy(() -> TaskArchive.unpack(archive, folder, "local", sent))
         .hasMessageContaining(test + " was edited while the campaign ran");
     assertThat(test).hasContent("edited");
 
     Files.writeString(test, "old");
-    TaskArchive.unpack(archive, local, sent);
+    TaskArchive.unpack(archive, folder, "local", sent);
     assertThat(test).hasContent("new");
   }
 

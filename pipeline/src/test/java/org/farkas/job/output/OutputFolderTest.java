@@ -70,7 +70,7 @@ class OutputFolderTest {
     Files.createDirectories(base.resolve("f"));
     Files.writeString(base.resolve("f/a"), "somebody's");
     assertFails(
-        () -> folder("u", false).write(List.of(file("a", "2"))), Category.USER, "output-edited");
+        () -> folder("u", true).write(List.of(file("a", "2"))), Category.USER, "output-foreign");
     assertThat(base.resolve("f/a")).hasContent("somebody's");
   }
 
@@ -120,7 +120,7 @@ class OutputFolderTest {
     folder("u", false).write(List.of(file("a", "1")));
     Files.writeString(base.resolve("f/.farkas-manifest.json"), "{");
     assertFails(
-        () -> folder("u", false).write(List.of(file("a", "2"))), Category.USER, "output-edited");
+        () -> folder("u", false).write(List.of(file("a", "2"))), Category.USER, "output-foreign");
   }
 
   @Test

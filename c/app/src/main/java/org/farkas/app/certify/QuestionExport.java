@@ -1,11 +1,12 @@
 package org.farkas.app.certify;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.OwnedFiles;
 import org.farkas.job.UserInterface;
 import org.farkas.proof.query.Query;
 import org.farkas.solve.sat.ClausalProof;
@@ -30,11 +31,12 @@ final class QuestionExport {
     Path target = folder.resolve(unit).resolve(certificate);
     int proved = 0;
     try {
-      Files.createDirectories(target);
+      OwnedFiles files = OwnedFiles.in(folder, OwnedFiles.Evidence.NONE);
       for (Query question : questions) {
-        Files.writeString(target.resolve(question.name() + ".smt2"), question.smtLib());
-        Path clauses = target.resolve(question.name() + ".cnf");
-        Path proof = target.resolve(question.name() + ".drat");
+        String name = unit + "/" + certificate + "/" + question.name();
+        files.write(name + ".smt2", question.smtLib().getBytes(StandardCharsets.UTF_8));
+        Path clauses = files.reserve(name + ".cnf");
+        Path proof = files.reserve(name + ".drat");
         boolean written =
             ClausalProof.write(question.terms(), clauses, proof, budget.work(PROOF_MILLIS));
         proved += written ? 1 : 0;

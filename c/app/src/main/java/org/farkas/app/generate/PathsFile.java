@@ -7,10 +7,11 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.farkas.base.DiagnosticException;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
 import org.farkas.strategy.allpaths.Checkpoint;
 import org.farkas.strategy.allpaths.EarlierPaths;
 import org.farkas.strategy.allpaths.FoundPath;
@@ -31,6 +32,7 @@ final class PathsFile implements PathSink, AutoCloseable {
 
   private static final int BUFFER_BYTES = 1 << 16;
 
+  private final OutputFolder folder;
   private final Path file;
   private final Path checkpoint;
   private final String key;
@@ -38,11 +40,11 @@ final class PathsFile implements PathSink, AutoCloseable {
   private final OutputStream out;
   private long bytes;
 
-  private PathsFile(Path folder, String key, boolean resume) throws IOException {
+  private PathsFile(OutputFolder folder, String key, boolean resume) throws IOException {
     this.key = key;
-    this.file = folder.resolve(NAME);
-    this.checkpoint = folder.resolve(CHECKPOINT);
-    Files.createDirectories(folder);
+    this.folder = folder;
+    this.file = folder.reserve(NAME);
+    this.checkpoint = folder.path().resolve(CHECKPOINT);
     boolean continued = resume && (Files.exists(checkpoint) || Files.exists(file));
     if (continued) {
       CheckpointJson read = read();
@@ -53,7 +55,7 @@ final class PathsFile implements PathSink, AutoCloseable {
       }
     } else {
       earlier = Optional.empty();
-      Files.deleteIfExists(checkpoint);
+      folder.delete(CHECKPOINT);
     }
     this.out =
         new BufferedOutputStream(
@@ -80,11 +82,11 @@ final class PathsFile implements PathSink, AutoCloseable {
    * @param resume whether to go on with an earlier one; if nothing is there, it begins
    * @throws DiagnosticException if what is there is of another enumeration
    */
-  static PathsFile open(Path folder, String key, boolean resume) {
+  static PathsFile open(OutputFolder folder, String key, boolean resume) {
     try {
       return new PathsFile(folder, key, resume);
     } catch (IOException e) {
-      throw failed(folder.resolve(NAME), e);
+      throw failed(folder.path().resolve(NAME), e);
     }
   }
 
@@ -152,10 +154,8 @@ final class PathsFile implements PathSink, AutoCloseable {
   public void checkpoint(Checkpoint state) {
     try {
       out.flush();
-      Path part = checkpoint.resolveSibling(CHECKPOINT + ".part");
-      Files.writeString(part, new CheckpointJson(key, bytes, state).write());
-      Files.move(
-          part, checkpoint, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      folder.store(
+          OutputFile.text(CHECKPOINT, new CheckpointJson(key, bytes, state).write(), false));
     } catch (IOException e) {
       throw failed(checkpoint, e);
     }

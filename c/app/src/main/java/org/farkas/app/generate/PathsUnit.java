@@ -56,8 +56,7 @@ public final class PathsUnit implements UnitOutcome {
       GenerateOptions options, UnitEngine engine, UserInterface user, Subject.Unit unit) {
     String function = unit.function();
     boolean resumed = options.paths().orElseThrow().resume();
-    try (PathsFile paths =
-        PathsFile.open(unit.folder().path(), key(options, engine, function), resumed)) {
+    try (PathsFile paths = PathsFile.open(unit.folder(), key(options, engine, function), resumed)) {
       if (resumed && paths.earlier().isEmpty()) {
         user.note(function + ": nothing to resume; starting a new enumeration");
       }

@@ -3,6 +3,7 @@ package org.farkas.app.generate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.farkas.job.output.OutputFolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,8 +12,8 @@ class PathsFileTest {
 
   @Test
   void anEnumerationCanBeResumedFromItsFirstMomentOn() {
-    PathsFile.open(folder, "key", false); // and the process is killed
-    try (PathsFile resumed = PathsFile.open(folder, "key", true)) {
+    PathsFile.open(new OutputFolder(folder, "", true), "key", false); // and the process is killed
+    try (PathsFile resumed = PathsFile.open(new OutputFolder(folder, "", true), "key", true)) {
       assertThat(resumed.earlier().orElseThrow().checkpoint().last()).isEmpty();
     }
   }

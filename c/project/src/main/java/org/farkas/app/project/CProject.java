@@ -161,6 +161,7 @@ public final class CProject implements Project, AutoCloseable {
       Budget whole) {
     ConflictMarkers.requireNone(options.out());
     OutputFolder out = new OutputFolder(options.out(), "", true);
+    out.requireFitForProject();
 
     this.inventory =
         new ProjectInventory(

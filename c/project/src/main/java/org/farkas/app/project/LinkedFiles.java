@@ -40,7 +40,6 @@ import org.farkas.frontend.clang.lowering.Demangler;
 import org.farkas.frontend.scan.ModuleSymbols;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
-import org.farkas.job.output.OutputFolder;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.source.cpp.Edition;
 import org.farkas.source.entries.Preparations;
@@ -301,12 +300,9 @@ final class LinkedFiles implements AutoCloseable {
   /** Writes the wrappers of a module, and deletes those of an earlier choice. */
   void writeOnly(ReadTask program) {
     LinkWrappers.write(program.link().texts(), code.root());
-    new OutputFolder(code.root().resolve(policy.wrappers()).normalize(), "", true)
-        .retain(
-            program.name(),
-            program.link().texts().keySet().stream()
-                .map(path -> String.valueOf(Path.of(path).getFileName()))
-                .collect(Collectors.toSet()));
+    program
+        .link()
+        .deleteOthers(code.root().resolve(policy.wrappers()).normalize().resolve(program.name()));
   }
 
   private static Set<String> setups(Preparations preparations) {

@@ -132,6 +132,7 @@ final class ModuleStore {
   /** The suite holds the edits of its committed version. Its record is written only after it. */
   private ExitStatus write(ModuleRun.Result result) {
     List<String> before = committed.map(CommittedModule::paths).orElse(List.of());
+    project.files.claim(before);
     ExitStatus status = ExitStatus.DECIDED;
     for (OutputFile file : result.files()) {
       if (file.path().startsWith(RecordFile.FOLDER)) {

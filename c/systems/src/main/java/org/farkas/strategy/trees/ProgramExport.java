@@ -1,17 +1,18 @@
 package org.farkas.strategy.trees;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
+import org.farkas.base.OwnedFiles;
 import org.farkas.criteria.Target;
 import org.farkas.solve.Answer;
 import org.farkas.solve.milp.IntegerProgram;
@@ -24,23 +25,19 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ProgramExport {
   private static final String INDEX = "trees.csv";
-  private static final Pattern PROGRAM = Pattern.compile("\\d{4,}-.+-k\\d+\\.lp");
+  private static final String HEADING = "file,target,k,paths,nodes,inputs,rows,answer\n";
 
   private final Path folder;
+  private final OwnedFiles files;
   private int written;
 
   public ProgramExport(Path parent, String unit) {
     folder = parent.resolve(fileName(unit));
+    files = OwnedFiles.in(folder, OwnedFiles.Evidence.NONE);
     try {
-      Files.createDirectories(folder);
-      try (Stream<Path> files = Files.list(folder)) {
-        for (Path file : files.toList()) {
-          if (PROGRAM.matcher(file.getFileName().toString()).matches()) {
-            Files.delete(file);
-          }
-        }
-      }
-      Files.writeString(folder.resolve(INDEX), "file,target,k,paths,nodes,inputs,rows,answer\n");
+      files.requireWritable(INDEX);
+      files.deleteBelow("", OwnedFiles.RECORD::equals);
+      files.write(INDEX, HEADING.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw unwritable(e);
     }
@@ -69,10 +66,9 @@ public final class ProgramExport {
             .map(String::valueOf)
             .collect(Collectors.joining(",", "", "\n"));
     try {
-      Files.writeString(
-          folder.resolve(name),
-          "\\ " + about.replaceAll("\\p{Cntrl}", " ") + "\n" + program.lpText());
-      Files.writeString(folder.resolve(INDEX), row, StandardOpenOption.APPEND);
+      String text = "\\ " + about.replaceAll("\\p{Cntrl}", " ") + "\n" + program.lpText();
+      files.write(name, text.getBytes(StandardCharsets.UTF_8));
+      Files.writeString(files.reserve(INDEX), row, StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw unwritable(e);
     }

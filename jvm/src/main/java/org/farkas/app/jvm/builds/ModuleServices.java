@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.InvalidModuleDescriptorException;
 import java.lang.module.ModuleDescriptor;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
-import org.farkas.job.output.OutputFile;
+import org.farkas.base.OwnedFiles;
 import org.farkas.job.output.OutputFolder;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
 final class ModuleServices {
   private static final String DESCRIPTOR = "module-info.class";
   private static final String FOLDER = "farkas-services";
+  private static final String SERVICES = "META-INF/services/";
 
   private ModuleServices() {}
 
@@ -44,12 +46,17 @@ final class ModuleServices {
     if (files.isEmpty()) {
       return Optional.empty();
     }
-    OutputFolder build = new OutputFolder(classes.resolveSibling(""), "", true);
-    build.deleteFolder(FOLDER);
-    files.forEach(
-        (name, text) ->
-            build.store(OutputFile.text(FOLDER + "/META-INF/services/" + name, text, false)));
-    return Optional.of(classes.resolveSibling(FOLDER));
+    Path folder = classes.resolveSibling(FOLDER);
+    OwnedFiles written = OwnedFiles.withoutRecord(folder, path -> path.startsWith(SERVICES));
+    try {
+      written.deleteBelow(SERVICES, files::containsKey);
+      for (Map.Entry<String, String> each : files.entrySet()) {
+        written.write(SERVICES + each.getKey(), each.getValue().getBytes(StandardCharsets.UTF_8));
+      }
+    } catch (IOException e) {
+      throw new OutputFolder(folder, "", true).notWritable(e);
+    }
+    return Optional.of(folder);
   }
 
   private static Stream<ModuleDescriptor.Provides> services(Path descriptor) {

@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.OwnedFiles;
 import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,18 +46,17 @@ public final class Backup {
     try {
       for (Map.Entry<Path, Optional<byte[]>> each : contents.entrySet()) {
         if (each.getValue().isPresent()) {
-          Files.createDirectories(each.getKey().resolveSibling(""));
-          Files.write(each.getKey(), each.getValue().get());
-        } else if (Files.isRegularFile(each.getKey())) {
-          Files.delete(each.getKey());
+          OwnedFiles.rewrite(each.getKey(), each.getValue().get());
+        } else {
+          OwnedFiles.remove(each.getKey());
         }
       }
       for (Path folder : folders) {
         Path attributes = folder.resolve(CommittedFolder.ATTRIBUTES.path());
         if (Files.isDirectory(folder)
             && ProjectFiles.entries(folder).stream().allMatch(attributes::equals)) {
-          Files.deleteIfExists(attributes);
-          Files.delete(folder);
+          OwnedFiles.remove(attributes);
+          OwnedFiles.deleteIfEmpty(folder);
         }
       }
     } catch (IOException e) {

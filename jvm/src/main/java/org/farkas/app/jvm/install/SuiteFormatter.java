@@ -13,6 +13,7 @@ import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.builds.TestCommand;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.OwnedFiles;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
 import org.jspecify.annotations.NullMarked;
@@ -44,7 +45,7 @@ public final class SuiteFormatter {
       }
       ToolRun run = new TestCommand(copy, command.words(), command.environment()).run(log);
       for (Path file : files) {
-        Files.write(
+        OwnedFiles.rewrite(
             file, Files.readAllBytes(copy.resolve(root.relativize(ProjectFiles.real(file)))));
       }
       return run.succeeded() && !run.output().contains("BUILD FAILURE");

@@ -23,10 +23,9 @@ import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.OwnedFiles;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.ConflictMarkers;
-import org.farkas.job.output.OutputFile;
-import org.farkas.job.output.OutputFolder;
 import org.jspecify.annotations.NullMarked;
 
 /** The installed suites of a module. It loses nothing that the team has written. */
@@ -193,21 +192,15 @@ public record TestFolder(BuiltModule module) {
               generated.get(),
               record.isPresent());
       if (record.isPresent()) {
-        OutputFolder records = new OutputFolder(recordFile(className).resolveSibling(""), "", true);
-        records.store(
-            OutputFile.text(className + RecordFile.ENDING, RecordFile.text(record.get()), false));
-        records.store(CommittedFolder.ATTRIBUTES);
+        putRecord(className, record.get());
       }
       if (old.filter(suite::hasSameCode).isPresent()) {
         return Effect.UNCHANGED;
       }
       String text = old.map(suite::replacing).orElse(suite.text());
-      new OutputFolder(file.resolveSibling(""), "", true)
-          .store(
-              new OutputFile(
-                  String.valueOf(file.getFileName()), text.getBytes(charset(file)), false));
+      OwnedFiles.rewrite(file, text.getBytes(charset(file)));
       return old.isEmpty() ? Effect.ADDED : Effect.REPLACED;
-    } catch (IOException | DiagnosticException _) {
+    } catch (IOException _) {
       throw DiagnosticException.resources(
           "output-not-writable",
           "cannot install " + file,
@@ -215,9 +208,21 @@ public record TestFolder(BuiltModule module) {
     }
   }
 
+  /** The user's own attributes stay as they are. */
+  private void putRecord(String className, SuiteRecord record) throws IOException {
+    // Reading fails for a file of that name that is no record.
+    var _ = RecordFile.read(recordFile(className));
+    OwnedFiles.rewrite(
+        recordFile(className), RecordFile.text(record).getBytes(StandardCharsets.UTF_8));
+    Path attributes = recordFile(className).resolveSibling(CommittedFolder.ATTRIBUTES.path());
+    if (!Files.exists(attributes, LinkOption.NOFOLLOW_LINKS)) {
+      OwnedFiles.rewrite(attributes, CommittedFolder.ATTRIBUTES.content());
+    }
+  }
+
   private Effect remove(String className) throws IOException {
     for (Path each : files(className)) {
-      Files.deleteIfExists(each);
+      OwnedFiles.remove(each);
     }
     return Effect.REMOVED;
   }

@@ -17,6 +17,7 @@ import org.farkas.app.project.buildsystem.BuildChoices;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.Budget;
+import org.farkas.base.OwnedFiles;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.frontend.clang.driver.FlagPaths;
@@ -65,8 +66,9 @@ record OldBuild(DiffJob job, CProject.Selection given) {
         job.versions.relocated(
             ProjectFiles.text(Files.exists(copy) ? copy : database, StandardCharsets.UTF_8));
     try {
-      Files.deleteIfExists(copy); // it may be a link into the work tree
-      Files.writeString(copy, text);
+      redirectLinks(copy.resolveSibling(""));
+      OwnedFiles.in(copy.resolveSibling(""), OwnedFiles.Evidence.NONE)
+          .write(String.valueOf(copy.getFileName()), text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -81,6 +83,20 @@ record OldBuild(DiffJob job, CProject.Selection given) {
                 job.user.note(
                     "warning: %s has changed, but both versions get the flags of %s; pass --build to ask each build"
                         .formatted(job.root.relativize(it), job.root.relativize(database))));
+  }
+
+  /** A link that leads out of the old version must lead to the copy of its target instead. */
+  private void redirectLinks(Path folder) throws IOException {
+    for (Path each :
+        Stream.iterate(folder, Objects::nonNull, Path::getParent).toList().reversed()) {
+      Path target = ProjectFiles.real(each);
+      if (Files.isSymbolicLink(each)
+          && OwnedFiles.isTemporary(each)
+          && !OwnedFiles.isTemporary(target)) {
+        OwnedFiles.remove(each);
+        Files.createSymbolicLink(each, job.versions.old(target));
+      }
+    }
   }
 
   /** The old version lacks build folders, but a database needs their generated headers. */

@@ -189,18 +189,15 @@ public final class BuildInspector {
   }
 
   private void storeLog() {
-    Path log = out.path().resolve(BuildWorkspace.LOG);
-    if (!failedOutput.isEmpty()) {
-      out.store(OutputFile.text(BuildWorkspace.LOG, failedOutput.toString(), false));
-      if (!ScratchFolder.hasNameOfOne(out.path())) {
-        user.note("the output of the build is in " + log);
-      }
+    // The user may have a log of that name.
+    String log = out.mayWrite(BuildWorkspace.LOG) ? BuildWorkspace.LOG : ".farkas-build.log";
+    if (failedOutput.isEmpty()) {
+      out.delete(log);
       return;
     }
-    try {
-      Files.deleteIfExists(log);
-    } catch (IOException e) {
-      throw out.notWritable(e);
+    out.store(OutputFile.text(log, failedOutput.toString(), false));
+    if (!ScratchFolder.hasNameOfOne(out.path())) {
+      user.note("the output of the build is in " + out.path().resolve(log));
     }
   }
 

@@ -1,5 +1,7 @@
 package org.farkas.app.project.callees;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.job.output.OutputFile;
+import org.farkas.base.OwnedFiles;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.job.output.OutputLayout;
 import org.farkas.source.cpp.IncludedSource;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
@@ -102,11 +105,33 @@ public record LinkWrappers(
 
   /** Writes wrappers; see {@link #texts}. */
   public static void write(Map<String, String> texts, Path root) {
-    texts.forEach(
-        (path, text) -> {
-          Path file = root.resolve(path).normalize();
-          new OutputFolder(file.resolveSibling(""), "", true)
-              .store(OutputFile.text(String.valueOf(file.getFileName()), text, false));
-        });
+    for (Map.Entry<String, String> each : texts.entrySet()) {
+      Path file = root.resolve(each.getKey()).normalize();
+      Path folder = file.resolveSibling("");
+      try {
+        wrappersIn(folder)
+            .write(
+                String.valueOf(file.getFileName()),
+                each.getValue().getBytes(StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        throw new OutputFolder(folder, "", true).notWritable(e);
+      }
+    }
+  }
+
+  /** Deletes the other wrappers in the folder of a module. */
+  public void deleteOthers(Path folder) {
+    List<String> names =
+        texts.keySet().stream().map(it -> String.valueOf(Path.of(it).getFileName())).toList();
+    try {
+      wrappersIn(folder).deleteBelow("", names::contains);
+    } catch (IOException e) {
+      throw new OutputFolder(folder, "", true).notWritable(e);
+    }
+  }
+
+  /** Wrappers are committed, so only their signature can identify them. */
+  private static OwnedFiles wrappersIn(Path folder) {
+    return OwnedFiles.withoutRecord(folder, path -> OutputLayout.isSigned(folder.resolve(path)));
   }
 }

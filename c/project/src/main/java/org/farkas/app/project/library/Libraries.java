@@ -133,11 +133,18 @@ public final class Libraries {
             ""));
   }
 
+  /** Takes the files that the record of a suite names, and returns their paths. */
+  static List<String> claim(StoredLibrary stored, LibraryContext context) {
+    List<String> paths =
+        stored.build().ownFiles(context.tests()).stream()
+            .map(it -> ProjectLayout.TESTS + "/" + it)
+            .toList();
+    context.files().claim(paths);
+    return paths;
+  }
+
   static void discard(StoredLibrary stored, LibraryContext context) {
-    stored
-        .build()
-        .ownFiles(context.tests())
-        .forEach(it -> context.files().discard(ProjectLayout.TESTS + "/" + it));
+    claim(stored, context).forEach(context.files()::discard);
     context.files().discard(RecordFile.path(stored.unit()));
   }
 

@@ -383,6 +383,7 @@ final class LibraryRun {
     } else if (suite.text().tests().isEmpty()) {
       stored.ifPresent(it -> Libraries.discard(it, context));
     } else {
+      stored.ifPresent(it -> Libraries.claim(it, context));
       Consumer<OutputFile> writer =
           stored.isPresent() ? context.files()::replace : context.files()::write;
       suite.text().texts().forEach((name, text) -> writer.accept(Draft.file(name, text)));

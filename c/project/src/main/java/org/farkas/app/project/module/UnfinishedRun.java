@@ -10,7 +10,6 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFile;
-import org.farkas.job.output.OutputFolder;
 import org.farkas.job.output.ResultFolders;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,20 +28,24 @@ public record UnfinishedRun(List<String> functions, Map<String, byte[]> files) {
   public static void undo(ProjectLayout layout, String module) {
     Path folder = layout.resolve(ProjectLayout.module(module));
     RecordJson.read(folder.resolve(FILE_NAME), UnfinishedRun.class)
-        .ifPresent(run -> run.restore(folder));
+        .ifPresent(run -> run.restore(layout, module));
     end(layout, module);
   }
 
-  private void restore(Path folder) {
-    OutputFolder out = new OutputFolder(folder, "", true);
+  private void restore(ProjectLayout layout, String module) {
+    Path folder = layout.resolve(ProjectLayout.module(module));
     ResultFolders.in(folder).stream()
         .map(each -> String.valueOf(each.getFileName()))
         .filter(functions::contains)
-        .forEach(out::deleteFolder);
+        .forEach(each -> layout.out().deleteFolder(ProjectLayout.function(module, each)));
     files.forEach(
         (path, content) -> {
-          if (folder.resolve(path).normalize().startsWith(folder)) {
-            out.store(new OutputFile(path, content, false));
+          // The files that are still there belong to the user.
+          if (folder.resolve(path).normalize().startsWith(folder)
+              && !Files.exists(folder.resolve(path))) {
+            layout
+                .out()
+                .store(new OutputFile(ProjectLayout.module(module) + "/" + path, content, false));
           }
         });
   }
@@ -67,10 +70,6 @@ public record UnfinishedRun(List<String> functions, Map<String, byte[]> files) {
   }
 
   static void end(ProjectLayout layout, String module) {
-    try {
-      Files.deleteIfExists(layout.resolve(ProjectLayout.module(module)).resolve(FILE_NAME));
-    } catch (IOException e) {
-      throw layout.out().notWritable(e);
-    }
+    layout.out().delete(ProjectLayout.module(module) + "/" + FILE_NAME);
   }
 }

@@ -200,6 +200,7 @@ public record CommittedModule(
   public void delete(ProjectLayout layout, EditableFiles written) {
     ModuleState.read(layout.resolve(ProjectLayout.module(name)))
         .ifPresent(it -> it.outputs().forEach(written::delete));
+    written.claim(paths());
     paths().forEach(written::discard);
     layout.out().deleteFolder(ProjectLayout.module(name));
   }

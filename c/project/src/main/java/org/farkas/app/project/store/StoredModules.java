@@ -1,6 +1,5 @@
 package org.farkas.app.project.store;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,20 +91,13 @@ public final class StoredModules {
 
   private void moveCaches(Map<Path, String> names) {
     for (Path folder : ResultFolders.in(layout.resolve(ProjectLayout.MODULES))) {
-      Optional<Path> target =
-          Optional.of(folder)
-              .filter(it -> !names.containsValue(String.valueOf(it.getFileName())))
-              .flatMap(ModuleState::read)
-              .map(it -> names.get(Path.of(it.report().file())))
-              .map(folder::resolveSibling)
-              .filter(Files::notExists);
-      try {
-        if (target.isPresent()) {
-          Files.move(folder, target.get());
-        }
-      } catch (IOException e) {
-        throw layout.out().notWritable(e);
-      }
+      String name = String.valueOf(folder.getFileName());
+      Optional.of(folder)
+          .filter(_ -> !names.containsValue(name))
+          .flatMap(ModuleState::read)
+          .map(it -> names.get(Path.of(it.report().file())))
+          .ifPresent(
+              it -> layout.out().rename(ProjectLayout.module(name), ProjectLayout.module(it)));
     }
   }
 
