@@ -22,6 +22,18 @@ class QualifyTest extends CommandLineFixture {
   }
 
   @Test
+  void thisMachinePassesWithTheDefaultsAndTheirLibrarySuite() {
+    assertThat(qualify()).as(said()).isZero();
+
+    List<Qualification.Check> checks = stored("host").checks();
+    assertThat(checks).allMatch(each -> each.result() == Qualification.Result.PASSED);
+    assertThat(checks)
+        .extracting(Qualification.Check::name)
+        .contains("controls.c: hanging", "controls.c: trapping", "controls.c: wrong_call")
+        .anyMatch(name -> name.startsWith("library: test_size_of_long"));
+  }
+
+  @Test
   @InTier(Tier.ALL)
   void theCortexM3PassesAndItsOutcomeIsInTheEvidence() throws IOException {
     assertThat(qualify("--board", "cortex-m3", "--config", "none")).as(said()).isZero();

@@ -94,7 +94,7 @@ public final class QualifyJob {
     user.status("", "running the tests");
     BoardRun run = commands.run(out);
     RunChecks runs = new RunChecks(run, StoredTraces.read(out, run), proves);
-    programs.forEach(each -> checks.addAll(runs.of(each, testsInSuite(result.apply(each)))));
+    programs.forEach(each -> checks.addAll(runs.of(new GeneratedTests(each, result.apply(each)))));
 
     Evidence.Tool tool = Installation.current();
     return new Qualification(
@@ -109,13 +109,5 @@ public final class QualifyJob {
         flags,
         checks,
         texts);
-  }
-
-  private static long testsInSuite(JsonNode result) {
-    return result
-        .path("tests")
-        .valueStream()
-        .filter(test -> test.path("program").asText().endsWith("compared"))
-        .count();
   }
 }

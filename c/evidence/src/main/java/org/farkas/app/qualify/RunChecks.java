@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.farkas.report.BoardRun;
@@ -49,20 +50,15 @@ final class RunChecks {
     this.proves = proves;
   }
 
-  /**
-   * The checks of a program.
-   *
-   * @param generated the number of tests in its result
-   */
-  List<Check> of(KnownProgram program, long generated) {
+  /** The checks of a program. */
+  List<Check> of(GeneratedTests delivered) {
     checks.clear();
-    List<TestOutcome> tests =
-        run.suites().stream()
-            .filter(suite -> suite.folder().equals(program.folder()))
-            .flatMap(suite -> suite.tests().stream())
-            .toList();
+    KnownProgram program = delivered.program();
+    long generated = delivered.count();
+    List<TestOutcome> tests = delivered.outcomes(run);
     switch (program.module()) {
-      case KnownProgram.CONTROLS -> BROKEN.forEach((name, ends) -> addControl(name, ends, tests));
+      case KnownProgram.CONTROLS ->
+          BROKEN.forEach((name, ends) -> addControl(name, ends, delivered));
       case KnownProgram.MODEL -> {
         checks.add(
             Check.of(
@@ -93,7 +89,7 @@ final class RunChecks {
     checks.add(
         Check.of(
             "tests",
-            "the suite of " + program.file(),
+            "the tests of " + program.file(),
             generated + " pass",
             tests.stream().filter(TestOutcome::passed).count() + " pass" + firstFailure));
   }
@@ -107,17 +103,19 @@ final class RunChecks {
     checks.add(new Check(Qualification.DATA_MODEL, test.title(), "passed", describe(test), result));
   }
 
-  private void addControl(String function, List<Status> ends, List<TestOutcome> all) {
-    List<TestOutcome> tests = all.stream().filter(it -> it.title().contains(function)).toList();
+  private void addControl(String function, List<Status> ends, GeneratedTests delivered) {
+    Set<String> titles = delivered.titlesOf(function);
+    List<TestOutcome> tests =
+        delivered.outcomes(run).stream().filter(it -> titles.contains(it.title())).toList();
+    Optional<TestOutcome> wrong =
+        tests.stream().filter(it -> !ends.contains(it.status())).findFirst();
     checks.add(
         new Check(
             CONTROLS,
             "controls.c: " + function,
             ends.stream().map(Status::label).collect(Collectors.joining(" or ")),
-            tests.stream().map(RunChecks::describe).findFirst().orElse("no test"),
-            !tests.isEmpty() && tests.stream().allMatch(test -> ends.contains(test.status()))
-                ? Result.PASSED
-                : Result.FAILED));
+            wrong.or(() -> tests.stream().findFirst()).map(RunChecks::describe).orElse("no test"),
+            !tests.isEmpty() && wrong.isEmpty() ? Result.PASSED : Result.FAILED));
   }
 
   private void addCoverage(KnownProgram program) {

@@ -3,11 +3,11 @@ package org.farkas.app.qualify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.farkas.report.BoardRun;
 import org.farkas.report.Qualification.Check;
 import org.farkas.report.Qualification.Result;
@@ -51,22 +51,64 @@ class KnownVerdictsTest {
         .allMatch(Check::failed);
   }
 
-  @Test
-  void aBoardThatPassesEverythingFailsTheControls() {
-    List<TestOutcome> tests =
-        Stream.of("wrong_result", "wrong_output", "wrong_call", "trapping", "hanging", "unchanged")
-            .map(name -> TestOutcome.of(1, name, TestOutcome.Status.PASSED, ""))
-            .toList();
-    BoardRun.Suite suite = new BoardRun.Suite("modules/controls", "", Map.of(), List.of(), tests);
-    BoardRun run =
-        new BoardRun(1, "", "b", new BoardRun.Compiler("", ""), "", "", false, List.of(suite));
-    RunChecks checks = new RunChecks(run, Optional.empty(), true);
+  @ParameterizedTest
+  @CsvSource({"modules/controls, ''", "tests, 'library: '"})
+  void aBoardThatPassesEverythingFailsTheControls(String folder, String prefix) {
+    List<String> functions =
+        List.of("wrong_result", "wrong_output", "wrong_call", "trapping", "hanging", "unchanged");
+    RunChecks checks = checks(suite(folder, TestOutcome.Status.PASSED, functions));
 
-    assertThat(checks.of(new KnownProgram("controls", ""), tests.size()))
+    assertThat(checks.of(generated("controls", prefix, functions)))
+        .hasSameSizeAs(functions)
+        .allMatch(each -> each.actual().equals("passed"))
         .filteredOn(each -> !each.failed())
         .extracting(Check::name)
         .containsExactly("controls.c: unchanged");
-    assertThat(checks.of(new KnownProgram("verdicts", ""), 3)).hasSize(2).allMatch(Check::failed);
+    assertThat(checks.of(generated("verdicts", prefix, List.of("missing"))))
+        .hasSize(2)
+        .allMatch(Check::failed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"controls, unchanged", "model, size_of_long", "pairs, in_range"})
+  void aFailingLibraryTestFailsTheChecksOfItsProgram(String module, String function) {
+    RunChecks checks = checks(suite("tests", TestOutcome.Status.FAULT, List.of(function)));
+
+    assertThat(checks.of(generated(module, "library: ", List.of(function))))
+        .filteredOn(each -> each.actual().contains("fault"))
+        .singleElement()
+        .matches(Check::failed);
+  }
+
+  /** One test for each function, with the function's name. */
+  private static GeneratedTests generated(String module, String prefix, List<String> functions) {
+    ObjectNode result = new ObjectMapper().createObjectNode();
+    for (String each : functions) {
+      result
+          .withArray("items")
+          .addObject()
+          .put("function", each)
+          .putArray("tests")
+          .add(prefix + each);
+      result
+          .withArray("tests")
+          .addObject()
+          .put("id", prefix + each)
+          .put("program", prefix.isEmpty() ? "compared" : "library");
+    }
+    return new GeneratedTests(new KnownProgram(module, ""), result);
+  }
+
+  private static BoardRun.Suite suite(
+      String folder, TestOutcome.Status status, List<String> titles) {
+    List<TestOutcome> tests = titles.stream().map(it -> TestOutcome.of(1, it, status, "")).toList();
+    return new BoardRun.Suite(folder, "", Map.of(), List.of(), tests);
+  }
+
+  private static RunChecks checks(BoardRun.Suite suite) {
+    BoardRun run =
+        new BoardRun(1, "", "b", new BoardRun.Compiler("", ""), "", "", false, List.of(suite));
+    return new RunChecks(run, Optional.empty(), true);
   }
 
   private static List<Check> compare(String expectation, String verdict, String remedy)
