@@ -70,7 +70,7 @@ public final class ToolServer {
             .serverInfo("farkas", Version.text())
             .instructions(
                 "Finds test inputs, proves code unreachable and compares versions, for C, C++ and"
-                    + " Java. No tool changes a file.")
+                    + " Java. No tool edits the project, but each may run its build.")
             .capabilities(McpSchema.ServerCapabilities.builder().tools(false).build());
     Tools.ALL.forEach(it -> server.toolCall(it, this::call));
     McpSyncServer running = server.build();

@@ -106,7 +106,8 @@ public final class Tools {
                 "additionalProperties",
                 false))
         .description(description)
-        .annotations(McpSchema.ToolAnnotations.builder().readOnlyHint(true).build())
+        // Every tool may run the project's build, whose scripts can do anything.
+        .annotations(McpSchema.ToolAnnotations.builder().readOnlyHint(false).build())
         .build();
   }
 
