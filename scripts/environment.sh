@@ -136,6 +136,49 @@ export LIBCLANG_DISABLE_CRASH_RECOVERY=1
 # libclang then parses on Farkas's large stack. Setting this from Java takes longer.
 export LIBCLANG_NOTHREADS=1
 
+# run_farkas JAVA ARGUMENT...: runs Farkas's JVM, and exits with the documented code. Java itself
+# exits with 1 if it cannot start or runs out of native memory, and no option changes that. So this
+# shell stays as its parent, and Farkas reports its own 1 as 101 (see LauncherProcess).
+run_farkas() {
+  local java=$1 jvm signal status signalled=yes
+  shift
+  # A shell runs traps at once only while it waits for a background job. Such a job would lose its
+  # standard input, and would ignore Ctrl-C.
+  (
+    trap - INT QUIT
+    exec "$java" "-Dfarkas.launcherPid=$$" "$@"
+  ) <&0 &
+  jvm=$!
+  for signal in HUP INT QUIT TERM; do
+    # shellcheck disable=SC2064 # The signal and the process are meant as they are now.
+    trap "signalled=yes; kill -s $signal $jvm 2>/dev/null" "$signal"
+  done
+  while [ -n "$signalled" ]; do
+    signalled=
+    wait "$jvm" 2>/dev/null
+    status=$?
+  done
+
+  case $status in
+    101) exit 1 ;;
+    0 | 2 | 3 | 4 | 5 | 129 | 130 | 143) exit "$status" ;;
+    132 | 133 | 134 | 135 | 136 | 139)
+      cat >&2 <<END
+farkas: error: Farkas's JVM crashed with signal $(kill -l "$status") [jvm-crashed]
+  this is a bug in Farkas; please report it and attach the hs_err file that Java names above
+END
+      exit 4
+      ;;
+    *)
+      cat >&2 <<END
+farkas: error: Farkas's JVM could not start or was stopped, with exit code $status [jvm-failed]
+  see Java's message above, if there is one; check the free memory, ulimit and FARKAS_JAVA_OPTS
+END
+      exit 5
+      ;;
+  esac
+}
+
 jar_sources=(pom.xml "${product_modules[@]/%//pom.xml}" "${product_modules[@]/%//src/main}")
 
 # fingerprint: a hash of the names and contents of all that the jar is made from. Modification times

@@ -41,8 +41,11 @@ async function refused(name, args, text) {
   assert.match(result.content[0].text, text);
 }
 
-function children() {
-  const tasks = `/proc/${transport.pid}/task`;
+// The launcher's only child is Farkas's JVM.
+const jvm = () => children(transport.pid)[0];
+
+function children(pid) {
+  const tasks = `/proc/${pid}/task`;
   return fs.readdirSync(tasks).flatMap(it => {
     try {
       return fs.readFileSync(`${tasks}/${it}/children`, 'utf8').split(' ').filter(Boolean);
@@ -53,11 +56,14 @@ function children() {
 }
 
 function megabytes() {
-  return /VmRSS:\s*(\d+)/.exec(fs.readFileSync(`/proc/${transport.pid}/status`, 'utf8'))[1] / 1024;
+  return /VmRSS:\s*(\d+)/.exec(fs.readFileSync(`/proc/${jvm()}/status`, 'utf8'))[1] / 1024;
 }
 
 async function useEachTool() {
-  assert.deepEqual((await client.listTools()).tools.map(it => it.name), ['gaps', 'reach', 'judge', 'compare']);
+  const { tools } = await client.listTools();
+  assert.deepEqual(tools.map(it => it.name), ['gaps', 'reach', 'judge', 'compare']);
+  // Each of them can run the project's build.
+  assert.ok(tools.every(it => it.annotations.readOnlyHint === false));
   assert.equal((await call('gaps', { file })).gaps, undefined);
 
   fs.appendFileSync(file, TOLL);
@@ -143,7 +149,7 @@ async function main() {
       await surviveBadCalls();
       await repeat(Number(process.argv[3]));
     }
-    assert.deepEqual(children(), []);
+    assert.deepEqual(children(jvm()), []);
   } finally {
     await client.close();
   }

@@ -4,6 +4,8 @@ assert log.contains('Passed in your build: 2 of 2')
 assert log.count('Changed behaviour') == 2
 assert log.contains("'soon'")
 assert log.contains('Linux on aarch64 is not supported')
+assert log.contains('Behaviour has changed, a test fails')
+assert log.contains('Error occurred during initialization of VM') && log.contains('[jvm-failed]')
 assert !log.contains('\tat org.farkas.app')
 
 def suite = new File(basedir, 'prices/src/test/java/prices/PricesFarkasTest.java').text

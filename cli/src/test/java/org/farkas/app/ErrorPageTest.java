@@ -71,10 +71,13 @@ class ErrorPageTest {
   @Test
   void everyExplainedCodeExists() throws IOException {
     String sources = sources();
+    String launcher = Files.readString(Path.of("../scripts/environment.sh"));
     Set<String> explained = all(ROW, Files.readString(PAGE));
     explained.removeAll(Set.of("ir-syntax", "suite-not-written")); // released, so they stay
     assertThat(explained)
         .isNotEmpty()
-        .allMatch(code -> sources.contains("\"" + code + "\""), "stands in some source file");
+        .allMatch(
+            code -> sources.contains("\"" + code + "\"") || launcher.contains("[" + code + "]"),
+            "stands in some source file");
   }
 }

@@ -33,6 +33,15 @@ abstract class FarkasMojo extends AbstractMojo {
 
   private static final String ALLOW_UNCONTAINED = "farkas.allowUncontained";
 
+  /** Farkas reports its exit code 1 as this one, because a JVM that fails also exits with 1. */
+  private static final int INCOMPLETE = 101;
+
+  /** The exit codes for which Farkas has printed an error. */
+  private static final List<Integer> REPORTED_ERRORS = List.of(2, 3, 4, 5);
+
+  /** The exit codes after SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
+  private static final List<Integer> CRASHES = List.of(132, 133, 134, 135, 136, 139);
+
   @Parameter(defaultValue = "${session}", readonly = true)
   @Nullable MavenSession session;
 
@@ -116,11 +125,7 @@ abstract class FarkasMojo extends AbstractMojo {
     try {
       int status = run(request());
       if (status != 0) {
-        throw new MojoFailureException(
-            status == 1
-                ? "Behaviour has changed, a test fails, or the required coverage is not reached;"
-                    + " see above."
-                : "Farkas ended with exit code " + status + "; see its message above.");
+        throw new MojoFailureException(failure(status));
       }
     } catch (IOException | DependencyResolutionRequiredException e) {
       throw new MojoFailureException("Farkas could not be run: " + e.getMessage(), e);
@@ -128,6 +133,23 @@ abstract class FarkasMojo extends AbstractMojo {
       Thread.currentThread().interrupt();
       throw new MojoFailureException("Farkas was interrupted.", e);
     }
+  }
+
+  private static String failure(int status) {
+    if (status == INCOMPLETE) {
+      return "Behaviour has changed, a test fails, or the required coverage is not reached;"
+          + " see above.";
+    }
+    if (REPORTED_ERRORS.contains(status)) {
+      return "Farkas ended with exit code " + status + "; see its message above.";
+    }
+    if (CRASHES.contains(status)) {
+      return "Farkas's JVM crashed. This is a bug in Farkas; please report it and attach the hs_err"
+          + " file that Java names above. [jvm-crashed]";
+    }
+    return "Farkas's JVM could not start or was stopped, with exit code "
+        + status
+        + ". See Java's message above, if there is one, and check the free memory. [jvm-failed]";
   }
 
   /** Comes before the search for a JDK, whose advice would not help. Farkas checks the rest. */
@@ -246,6 +268,9 @@ abstract class FarkasMojo extends AbstractMojo {
         new BufferedReader(new InputStreamReader(farkas.getInputStream(), UTF_8))) {
       try (OutputStream input = farkas.getOutputStream()) {
         request.store(input, null);
+      } catch (IOException e) {
+        // The JVM has ended already. Its output and its exit code say why.
+        getLog().debug(e);
       }
       output.lines().forEach(getLog()::info);
       return farkas.waitFor();

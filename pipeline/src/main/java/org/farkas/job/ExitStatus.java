@@ -19,6 +19,8 @@ public enum ExitStatus {
   /** The user interrupted; what was known was written. */
   INTERRUPTED(130);
 
+  private static final int OPEN_FOR_LAUNCHER = 101;
+
   private final int code;
 
   ExitStatus(int code) {
@@ -27,6 +29,14 @@ public enum ExitStatus {
 
   public int code() {
     return code;
+  }
+
+  /**
+   * The code for the launcher script and the Maven plugin, which translate it back. It is never 1,
+   * because the JVM itself exits with 1 if it cannot start or runs out of native memory.
+   */
+  public int codeForLauncher() {
+    return this == OPEN ? OPEN_FOR_LAUNCHER : code;
   }
 
   public static ExitStatus of(Category category) {

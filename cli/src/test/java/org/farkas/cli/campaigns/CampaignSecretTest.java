@@ -111,6 +111,7 @@ class CampaignSecretTest extends ProjectFixture {
     properties.addAll(ENCRYPTION);
     startMaster(properties);
     Process farkas = startCampaign(secret, ENCRYPTION);
+    long jvmPid = farkas.children().findFirst().orElseThrow().pid();
     assertThat(log("farkas")).doesNotContain(WARNING);
     assertThat(fetch())
         .contains("farkas-spark.jar: a zip file")
@@ -118,8 +119,7 @@ class CampaignSecretTest extends ProjectFixture {
         .containsPattern("(?s)message: .*(SaslMessage|[Aa]uth)");
     daemon("worker.Worker", "Successfully registered", "-c", "1", "-m", "1g", "-d", "work", master);
 
-    Path driverLog =
-        NativeLibraries.cacheDirectory().resolve("spark-%d.log".formatted(farkas.pid()));
+    Path driverLog = NativeLibraries.cacheDirectory().resolve("spark-%d.log".formatted(jvmPid));
     assertThat(driverLog).content().contains("authentication enabled").doesNotContain(secret);
     for (int i = 0; i < POLLS && !farkas.waitFor(200, TimeUnit.MILLISECONDS); i++) {
       assertThat(started.stream().flatMap(Process::descendants))

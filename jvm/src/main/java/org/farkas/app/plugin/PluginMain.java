@@ -27,7 +27,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs the project in the working folder, as a {@link PluginRequest} on standard input describes
- * it. The exit codes are those of {@code farkas generate}, but open targets alone are no failure.
+ * it. It exits with the {@linkplain ExitStatus#codeForLauncher codes} of {@code farkas generate},
+ * but open targets alone are no failure.
  */
 @NullMarked
 public final class PluginMain {
@@ -41,10 +42,10 @@ public final class PluginMain {
       request.load(System.in);
       Platform.current().requireSupported();
       status = run(new PluginRequest(request), Path.of("").toAbsolutePath(), log);
-    } catch (IOException | RuntimeException | VirtualMachineError | LinkageError e) {
+    } catch (IOException | RuntimeException | Error e) {
       status = log.failed("", e);
     }
-    System.exit(status.code());
+    System.exit(status.codeForLauncher());
   }
 
   static ExitStatus run(PluginRequest request, Path root, BuildLog log) {
