@@ -18,6 +18,8 @@ import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Existing Java tests, with a script in the place of Gradle that describes compiled classes. */
 class JavaExistingTestsTest extends JavaMeasureFixture {
@@ -154,18 +156,7 @@ class JavaExistingTestsTest extends JavaMeasureFixture {
     assertThat(measure("--run", program + " && false")).as(said()).isEqualTo(2);
   }
 
-  @Test
-  @InTier(Tier.ALL)
-  @Unstrengthened
-  void onlyTheGapGetsTestsAndInstalledSuitesAreNotTheTeams() throws IOException {
-    grade("", "Done");
-    test(
-        "TeamTest",
-        """
-        @Test public void low() { Grade.of(0); Grade.of(1); Grade.of(2); }
-        @Test public void all() { for (int i = 0; i < 5; i++) { Done.of(i); } }
-        """);
-    compile();
+  private void letTheBuildRunTheSuite() throws IOException {
     edit(
         "gradlew",
         "list() {",
@@ -180,6 +171,67 @@ class JavaExistingTestsTest extends JavaMeasureFixture {
         list() {
         """
             .formatted(JAVA, JUNIT, LAUNCH));
+  }
+
+  /** Installs a full suite, and then adds a test of the team that covers most of the class. */
+  private void installBeforeTheTeamTests() throws IOException {
+    test("TeamTest", "@Test public void nothing() {}");
+    compile();
+    letTheBuildRunTheSuite();
+    assertThat(run("--install", "--budget=1s")).as(said()).isZero();
+    test("TeamTest", "@Test public void low() { Grade.of(0); Grade.of(1); Grade.of(2); }");
+    compile();
+  }
+
+  private void assertAllGradesAreInstalled() throws IOException {
+    assertThat(text("src/test/java/t/GradeFarkasTest.java"))
+        .as(said())
+        .contains("assertEquals(0, ", "of(1)", "of(2)", "of(3)", "of(4)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--budget=1s", "--polish"})
+  @InTier(Tier.ALL)
+  @Unstrengthened
+  void aSuiteForTheGapDoesNotReplaceTheInstalledTests(String option) throws IOException {
+    installBeforeTheTeamTests();
+    assertThat(run("--existing", "--install", option)).as(said()).isZero();
+    assertAllGradesAreInstalled();
+  }
+
+  @Test
+  @Unstrengthened
+  void anEditedCopyThatLacksInstalledTestsIsNotInstalled() throws Exception {
+    installBeforeTheTeamTests();
+    assertThat(
+            shell(
+                "mv src/test/java/t/GradeFarkasTest.java ../suite && rm -r farkas-out"
+                    + " build/test/t/GradeFarkasTest.class"))
+        .isZero();
+    assertThat(run("--existing", "--budget=1s")).as(said()).isZero();
+    assertThat(shell("mv ../suite src/test/java/t/GradeFarkasTest.java")).isZero();
+    edit(GRADE_SUITE, "@Test", "/* reviewed */ @Test");
+
+    int status = run("--existing", "--install", "--budget=1s");
+    assertAllGradesAreInstalled();
+    assertThat(status).as(said()).isOne();
+    assertThat(said()).contains("not installed, because it lacks tests of the installed suite");
+    assertThat(text(GRADE_SUITE)).contains("reviewed");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  @Unstrengthened
+  void onlyTheGapGetsTestsAndInstalledSuitesAreNotTheTeams() throws IOException {
+    grade("", "Done");
+    test(
+        "TeamTest",
+        """
+        @Test public void low() { Grade.of(0); Grade.of(1); Grade.of(2); }
+        @Test public void all() { for (int i = 0; i < 5; i++) { Done.of(i); } }
+        """);
+    compile();
+    letTheBuildRunTheSuite();
     String[] options = {"--existing", "--install", "--budget=1s", "--require=branch=100"};
     assertThat(run(options)).as(said()).isZero();
     assertThat(said()).contains("Existing tests 80.0 %, generated tests 20.0 %");

@@ -18,6 +18,11 @@ interface DeliveredClass {
   /** Its suite as it is now. */
   ClassFiles files();
 
+  /** The tests that the run began with, and those that the team had deleted from them. */
+  default Set<String> earlierTests() {
+    return Set.of();
+  }
+
   /** Its committed tests that fail or cannot run. */
   default List<ModuleReport.Change> changes() {
     return List.of();

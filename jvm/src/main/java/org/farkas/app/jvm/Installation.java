@@ -220,6 +220,12 @@ final class Installation {
     if (hasChanged(suite)) {
       return Optional.of("its behaviour has changed");
     }
+    List<String> lost = suite.lostTests();
+    if (!lost.isEmpty() && !options.force()) {
+      return Optional.of(
+          "it lacks tests of the installed suite (%s). To keep them, delete the folder of the class in %s and run on the whole project; --force replaces them"
+              .formatted(Suggestions.listing(lost), options.out()));
+    }
 
     return suite
         .text()

@@ -368,7 +368,12 @@ final class JavaProject implements Project {
       ClassFiles files = run.committed();
       origin =
           new ProjectClass.Origin(
-              entry, run, this::subject, fingerprint, Set.copyOf(files.text(false).tests()));
+              entry,
+              run,
+              this::subject,
+              fingerprint,
+              Set.copyOf(files.text(false).tests()),
+              files.team().deleted());
       boolean sameCode =
           Stream.of(false, project.policy().checks())
               .map(it -> run.withCommitted(fingerprint, files, it))

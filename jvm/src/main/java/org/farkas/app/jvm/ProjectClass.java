@@ -38,13 +38,15 @@ final class ProjectClass implements DeliveredClass {
    * How the class was opened.
    *
    * @param committed its tests before this run
+   * @param deleted the generated tests that the team had deleted by then
    */
   record Origin(
       JavaCode.Entry entry,
       ClassRun run,
       Supplier<OpenClass> subject,
       String fingerprint,
-      Set<String> committed) {}
+      Set<String> committed,
+      Set<String> deleted) {}
 
   ProjectClass(
       Origin origin,
@@ -76,6 +78,13 @@ final class ProjectClass implements DeliveredClass {
     return project.writesSuites() && (changes().isEmpty() || accepts)
         ? ClassFiles.in(folder(), entry().name())
         : origin.run().committed();
+  }
+
+  @Override
+  public Set<String> earlierTests() {
+    Set<String> all = new HashSet<>(origin.committed());
+    all.addAll(origin.deleted());
+    return all;
   }
 
   private Path folder() {

@@ -2,6 +2,8 @@ package org.farkas.app.jvm;
 
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.app.committed.RecordFile;
@@ -36,6 +38,17 @@ final class StagedSuite {
 
   Optional<String> text() {
     return Optional.ofNullable(owner.files().sources().get(StoredClass.suitePath(className)));
+  }
+
+  /** The installed tests that the new suite lacks, although the run has never seen them. */
+  List<String> lostTests() {
+    ClassFiles own = owner.files();
+    Set<String> accounted = new HashSet<>(owner.earlierTests());
+    accounted.addAll(own.text(false).tests());
+    return folder.installed(own).stream()
+        .flatMap(it -> it.text(false).tests().stream())
+        .filter(it -> !accounted.contains(it))
+        .toList();
   }
 
   /** Writes the suite as it is now, in place of what was there before this run. */

@@ -300,6 +300,10 @@ public final class KeptClass {
   List<String> giveWayTo(Suite found, Goals goals) {
     TestClass suite = classes.getFirst();
     BitSet left = (BitSet) goals.targets().clone();
+    if (goals.isGap()) {
+      // The search did not aim at what the project's own tests cover, so those tests must stay.
+      staying().forEach(it -> left.or(it.covered()));
+    }
     found.tests().stream().filter(it -> !it.showsFault()).forEach(it -> left.andNot(it.covered()));
     List<String> old =
         staying()
