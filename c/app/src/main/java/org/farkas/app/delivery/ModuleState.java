@@ -1,10 +1,13 @@
 package org.farkas.app.delivery;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.farkas.base.ContentHash;
 import org.farkas.job.queue.ProjectQueue;
@@ -17,8 +20,8 @@ import org.jspecify.annotations.NullMarked;
  * A finished module. While its settings and files stay the same, it is not even compiled again.
  *
  * @param settings a hash of flags, options and the tool's version
- * @param inputs by path from the root, the hash of each source and header; empty if the run left
- *     work
+ * @param inputs the hash of each source and header, by its path from the root or, outside the
+ *     project, its absolute path; empty if the run left work
  * @param headerFunctions by place and name, the functions of headers that it sees, and whether they
  *     are its own
  * @param outputs its files in the tests folder
@@ -38,6 +41,8 @@ public record ModuleState(
   public static final int FORMAT = 1;
   public static final String FILE_NAME = ModuleReport.FILE_NAME;
 
+  private static final Map<List<Object>, String> SHARED_HASHES = new ConcurrentHashMap<>();
+
   public static Optional<ModuleState> read(Path folder) {
     return LegacyResults.read(folder.resolve(FILE_NAME), ModuleState.class)
         .filter(each -> each.format() == FORMAT);
@@ -47,7 +52,23 @@ public record ModuleState(
   public static Map<String, String> hashes(Collection<String> files, Path root) {
     return files.stream()
         .distinct()
-        .collect(Collectors.toMap(file -> file, file -> ContentHash.ofFile(root.resolve(file))));
+        .collect(
+            Collectors.toMap(
+                file -> file,
+                file ->
+                    file.startsWith("/")
+                        ? sharedHash(Path.of(file))
+                        : ContentHash.ofFile(root.resolve(file))));
+  }
+
+  /** Most modules read the same system headers. No tool can set the time of a change back. */
+  private static String sharedHash(Path file) {
+    try {
+      List<Object> version = List.of(file, Files.readAttributes(file, "unix:ctime,ino,size"));
+      return SHARED_HASHES.computeIfAbsent(version, _ -> ContentHash.ofFile(file));
+    } catch (IOException _) {
+      return "";
+    }
   }
 
   /** Whether a run with this total budget has more time for its open targets; 0 is the default. */

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.farkas.base.NativeLibraries;
+import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.ClangDriver;
+import org.farkas.frontend.clang.driver.MakeRules;
 import org.farkas.frontend.clang.text.LineMarkers;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,6 +20,27 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class SystemHeaders {
   private SystemHeaders() {}
+
+  /**
+   * All files that the preprocessor has read for a program, except those that are part of Farkas or
+   * that it wrote. It needs no further run of clang.
+   */
+  public static List<Path> andOtherInputs(Program program) {
+    Path scratch = program.instrumentedFile().resolveSibling("");
+    return ProjectFiles.below(scratch, ClangDriver.READ_FILES).stream()
+        .flatMap(
+            it -> MakeRules.prerequisites(ProjectFiles.text(it, StandardCharsets.UTF_8)).stream())
+        .distinct()
+        .map(it -> Path.of(it).toAbsolutePath())
+        .filter(it -> !isOfFarkas(it, scratch))
+        .toList();
+  }
+
+  private static boolean isOfFarkas(Path file, Path scratch) {
+    return !Files.isRegularFile(file)
+        || file.startsWith(scratch)
+        || file.startsWith(NativeLibraries.cacheDirectory());
+  }
 
   /** Without the headers that are part of Farkas or that it wrote. */
   public static Set<Path> of(Program program) {
@@ -40,11 +63,7 @@ public final class SystemHeaders {
         throw new UncheckedIOException(e);
       }
     }
-    headers.removeIf(
-        each ->
-            !Files.isRegularFile(each)
-                || each.startsWith(scratch)
-                || each.startsWith(NativeLibraries.cacheDirectory()));
+    headers.removeIf(each -> isOfFarkas(each, scratch));
     return headers;
   }
 }

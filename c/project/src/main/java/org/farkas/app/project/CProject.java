@@ -32,6 +32,7 @@ import org.farkas.app.project.module.UnfinishedRun;
 import org.farkas.app.project.scope.InstanceCensus;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
+import org.farkas.app.project.sources.HeaderPlaces;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.sources.SuiteNames;
@@ -85,6 +86,7 @@ public final class CProject implements Project, AutoCloseable {
 
   final LinkedFiles linked;
   final HeaderOwners headerOwners;
+  final HeaderPlaces headerPlaces;
 
   /** The functions of headers that a module has claimed, by place and name. */
   final Set<String> headerFunctions = ConcurrentHashMap.newKeySet();
@@ -210,6 +212,7 @@ public final class CProject implements Project, AutoCloseable {
     this.all = found.files();
     this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
     this.headerOwners = new HeaderOwners(filter, chosen, found.files());
+    this.headerPlaces = new HeaderPlaces(layout.root());
     this.tree = tree(selection.path());
     noteRenamed(chosen);
   }

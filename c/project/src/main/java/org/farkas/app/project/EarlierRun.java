@@ -86,7 +86,9 @@ final class EarlierRun {
     ModuleRequest request = new ModuleRequest(project, source, options);
     List<String> flags = request.withFlags().flags();
     ContentHash hash = new ContentHash().add(file).add(flags).add(project.excludes);
-    hash.add(BuildToolchain.of(Language.of(source.file()), flags).identity());
+    BuildToolchain toolchain = BuildToolchain.of(Language.of(source.file()), flags);
+    hash.add(toolchain.identity()).add(new TreeMap<>(toolchain.macros()).toString());
+    hash.add(project.headerPlaces.of(request.withFlags()));
     hash.add("checked proofs"); // a module with unchecked ones is opened again, to check them
     hash.add(layout.relative(layout.resolve("")).toString());
     hash.add(options.general().format().map(SuiteFormat::name).orElse(""));

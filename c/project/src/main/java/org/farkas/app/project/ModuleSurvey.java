@@ -11,10 +11,12 @@ import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.search.StaticHelpers;
+import org.farkas.base.OwnedFiles;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Criterion;
 import org.farkas.frontend.clang.EmittedFunctions;
 import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.clang.SystemHeaders;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param functions those that the user's files define, in source order
  * @param read the project's files that the module was compiled from, from the root
- * @param hashes of these files, and of those that describe its stubs
+ * @param hashes of these files, of those that describe its stubs, and of all other headers
  * @param instances the instances of C++ templates
  * @param helpedByAuto see {@link org.farkas.app.project.callees.StubbedCallees#helpedByAuto}
  */
@@ -108,6 +110,13 @@ record ModuleSurvey(
         module.stubbed().files().stream()
             .filter(file -> file.startsWith(root))
             .map(file -> root.relativize(file).toString());
+    Stream<String> headers =
+        SystemHeaders.andOtherInputs(program).stream()
+            .filter(file -> file.normalize().startsWith(root) || !OwnedFiles.isTemporary(file))
+            .map(
+                file ->
+                    file.normalize().startsWith(root) ? root.relativize(file.normalize()) : file)
+            .map(Path::toString);
     return new ModuleSurvey(
         source.functions().stream()
             .filter(each -> each.defined() && !each.fromSystemHeader())
@@ -129,7 +138,8 @@ record ModuleSurvey(
                         code.wholeFunction()))
             .toList(),
         read,
-        ModuleState.hashes(Stream.concat(read.stream(), callees).toList(), root),
+        ModuleState.hashes(
+            Stream.of(read.stream(), callees, headers).flatMap(it -> it).toList(), root),
         source.functions().stream().flatMap(ModuleSurvey::instance).toList(),
         module.stubbed().helpedByAuto());
   }

@@ -22,6 +22,9 @@ import org.farkas.source.language.Language;
  * the user meant. Every failure becomes a diagnostic.
  */
 public final class ClangDriver {
+  /** The ending of the rule for make that lies beside a preprocessed text. */
+  public static final String READ_FILES = ".read";
+
   private static final long TIMEOUT_MILLIS = 120_000;
   private static final int CPP_SLOWDOWN = 5;
   private static final long MAX_ERROR_BYTES = 1 << 20;
@@ -92,7 +95,7 @@ public final class ClangDriver {
    */
   public void preprocess(Path file, List<String> flags, boolean keepSystemIncludes, Path output) {
     List<String> command = command(flags);
-    command.addAll(List.of("-E", "-dD"));
+    command.addAll(List.of("-E", "-dD", "-MD", "-MF", output + READ_FILES));
     if (keepSystemIncludes) {
       command.add("-fkeep-system-includes");
     }
@@ -122,7 +125,8 @@ public final class ClangDriver {
   /** Preprocesses to a text without includes and macros. */
   public void expand(Path file, List<String> flags, Path output) {
     List<String> command = command(flags);
-    command.addAll(List.of("-E", "-o", output.toString(), "-x", language, argument(file)));
+    command.addAll(List.of("-E", "-MD", "-MF", output + READ_FILES));
+    command.addAll(List.of("-o", output.toString(), "-x", language, argument(file)));
     run(command);
   }
 
