@@ -216,6 +216,7 @@ class OneOwnerTest {
             "Backup",
             "CommittedFolder",
             "DiffJob",
+            "GitIgnore",
             "LinkWrappers",
             "MergeCommand",
             "ModuleServices",

@@ -55,6 +55,7 @@ public final class ClassPath implements AutoCloseable {
   private final Map<String, Optional<Class<?>>> found = new ConcurrentHashMap<>();
   private final Map<Path, List<String>> names = new ConcurrentHashMap<>();
   private final Map<String, Set<String>> deprecated = new ConcurrentHashMap<>();
+  private final Map<Path, IgnoredSources> ignored = new ConcurrentHashMap<>();
   private final Map<Path, TypeIndex> indexes = new ConcurrentHashMap<>();
 
   public ClassPath(List<Path> entries) {
@@ -108,6 +109,11 @@ public final class ClassPath implements AutoCloseable {
     return assertJ;
   }
 
+  /** What comes from files that Git ignores, in a folder of the class path. */
+  public IgnoredSources ignoredSourcesOf(Path folder) {
+    return ignored.computeIfAbsent(folder, IgnoredSources::new);
+  }
+
   /** The names of some small files among the resources of the project's tests. */
   public synchronized List<String> testResources() {
     if (testResources == null) {
@@ -118,8 +124,12 @@ public final class ClassPath implements AutoCloseable {
                   folder ->
                       ProjectFiles.below(folder, "").stream()
                           .filter(it -> it.toFile().length() <= MAX_RESOURCE_BYTES)
-                          .map(it -> folder.relativize(it).toString()))
-              .filter(it -> !it.matches(".*\\.class|(META-INF|mockito|log|junit|application).*"))
+                          .map(it -> folder.relativize(it).toString())
+                          .filter(
+                              it ->
+                                  !it.matches(
+                                      ".*\\.class|(META-INF|mockito|log|junit|application).*"))
+                          .filter(it -> !ignoredSourcesOf(folder).hasResource(it)))
               .sorted()
               .toList();
     }

@@ -9,6 +9,7 @@ import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.OwnTestsFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 
 /** Each open target lies after a hash that only the inputs of the project's own test match. */
@@ -109,6 +110,43 @@ class RecordedCallsTest extends OwnTestsFixture {
         .contains("secret = " + 0x1234567890abcdefL, "\"open sesame\"", "key = " + 0x7eedfacecafeL)
         .doesNotContain("much else");
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aCallWithDataFromAnIgnoredFileIsNotUsed() throws IOException {
+    Tools.require("git");
+    write(
+        "door.c",
+        HASH
+            + """
+            int enter(const char *word, int floor) {
+              unsigned long long h = 0;
+              for (; *word; word++) h = h * 131 + *word;
+              if (mix(h) == 0x%xull) return floor == 5 ? 1 : 2;
+              if (mix(h) == 0x%xull) return floor == 6 ? 3 : 4;
+              return 0;
+            }
+            """
+                .formatted(mix("MADEUP-private-word"), mix("a word for all to see")));
+    write(
+        "door_test.c",
+        """
+        #include <stdio.h>
+        int enter(const char *, int);
+        int main(void) {
+          static char word[64];
+          fscanf(fopen("word.txt", "r"), "%63s", word);
+          return enter(word, 0) != 2 || enter("a word for all to see", 0) != 4;
+        }
+        """);
+    write("word.txt", "MADEUP-private-word\n");
+    write(".gitignore", "word.txt\n");
+    write("Makefile", "test:\n\t$(CC) -o door_test *.c && ./door_test\n");
+
+    fillGap();
+
+    assertThat(suiteText("test_door.c")).contains("a word for all").doesNotContain("MADEUP");
   }
 
   @Test

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.farkas.model.SourceFunction;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,6 +27,11 @@ public final class RecordedCalls {
 
   public void add(Key function, RecordedCall call) {
     calls.computeIfAbsent(function, _ -> new ArrayList<>()).add(call);
+  }
+
+  /** Forgets the calls that must not be used. */
+  public void removeIf(Predicate<RecordedCall> unwanted) {
+    calls.values().forEach(it -> it.removeIf(unwanted));
   }
 
   /** Those of a function, in the order in which they were added. */

@@ -23,7 +23,7 @@ public final class ModuleTests {
 
   private final Map<BuiltModule, List<TestCode>> code = new ConcurrentHashMap<>();
 
-  /** The test classes of a module, without the suites that Farkas has installed. */
+  /** The test classes of a module, without installed suites and those that Git ignores. */
   public List<TestCode> codeOf(BuiltModule module, ClassPath classPath) {
     return code.computeIfAbsent(
         module, _ -> TestCode.of(classPath, testClasses(module, classPath)));
@@ -37,7 +37,13 @@ public final class ModuleTests {
                 .takeWhile(each -> !main.contains(ProjectFiles.real(each)))
                 .filter(Files::isDirectory),
             classPath.entries().stream().filter(each -> SHARED.matcher(each.toString()).matches()))
-        .flatMap(each -> classPath.classesIn(each).stream())
+        .flatMap(
+            each ->
+                classPath.classesIn(each).stream()
+                    .filter(
+                        name ->
+                            !Files.isDirectory(each)
+                                || !classPath.ignoredSourcesOf(each).hasClass(name)))
         .filter(name -> !TestFolder.isSuite(name))
         // Some builds compile their main sources again with the tests.
         .filter(

@@ -123,6 +123,9 @@ public final class NativeMeter implements ExistingTests.Meter {
         .forEach(where -> workspace.warn(where, UNMARKED));
     credit(results, build.units, workspace.copy(), into);
     RecordedCallFile.read(records, results, build.units, calls);
+    if (recording != SupportCode.Recording.OFF) {
+      calls.removeIf(new IgnoredData(into.root())::occursIn);
+    }
     flags.add(build.flags, workspace.copy());
     headers.add(build.definitions);
   }

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.project.scope.TestFiles;
 import org.farkas.app.project.sources.PlainFolder;
+import org.farkas.base.GitIgnore;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.existing.ExistingOptions;
 import org.jspecify.annotations.NullMarked;
@@ -47,6 +48,9 @@ final class ProjectTexts {
   private final boolean usesTests;
   private final List<Path> files = new ArrayList<>();
 
+  /** Only the data of these files may appear in a suite. */
+  private final List<Path> unignored = new ArrayList<>();
+
   ProjectTexts(LibraryContext context) {
     this.root = context.root();
     this.usesTests = context.options().existing().map(ExistingOptions::recordsCalls).orElse(true);
@@ -64,13 +68,15 @@ final class ProjectTexts {
                     && !PlainFolder.isOutput(it)),
         it -> files.add(root.relativize(it)));
     files.sort(Comparator.naturalOrder());
+    unignored.addAll(
+        GitIgnore.unignored(root, files.stream().filter(it -> isOfUsers(it.toString())).toList()));
   }
 
-  private List<String> read(Predicate<String> wanted) {
+  private List<String> read(List<Path> candidates, Predicate<String> wanted) {
     List<String> texts = new ArrayList<>();
     long left = MAX_BYTES;
     for (Path file :
-        files.stream().filter(it -> wanted.test(it.toString())).map(root::resolve).toList()) {
+        candidates.stream().filter(it -> wanted.test(it.toString())).map(root::resolve).toList()) {
       long bytes = file.toFile().length();
       if (bytes > 0
           && bytes <= Math.min(left, MAX_FILE_BYTES)
@@ -89,7 +95,7 @@ final class ProjectTexts {
   /** The names of the headers that the build installs. */
   Set<String> installedHeaders() {
     Set<String> names = new HashSet<>();
-    for (String file : read(BUILD.asMatchPredicate())) {
+    for (String file : read(files, BUILD.asMatchPredicate())) {
       String text = file.replaceAll("\\\\\\R", " ");
       INSTALLS
           .matcher(text)
@@ -121,15 +127,15 @@ final class ProjectTexts {
   }
 
   List<String> callers() {
-    return read(it -> isOfUsers(it) && CODE.matcher(it).matches());
+    return read(unignored, CODE.asMatchPredicate());
   }
 
   /** A long file gives its start and its paragraphs. */
   Stream<String> samples() {
     return read(
+            unignored,
             it ->
-                isOfUsers(it)
-                    && !CODE.matcher(it).matches()
+                !CODE.matcher(it).matches()
                     && !BUILD.matcher(it).matches()
                     && !it.matches(".*(\\.(py|sh|cmake|in|o|pem|key)|/\\.[^/]*)"))
         .stream()

@@ -1,6 +1,7 @@
 package org.farkas.app.project.scope;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.app.project.sources.PlainFolder;
+import org.farkas.base.GitIgnore;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.text.CLexer;
 import org.farkas.base.text.Include;
@@ -118,7 +120,16 @@ public final class ProjectUsage {
   public synchronized List<Object> literals(String function, int count, int position) {
     if (literals == null) {
       Map<List<Object>, Set<Object>> found = new HashMap<>();
-      read(it -> !HEADER.matcher(it.toString()).matches(), (_, text) -> addCalls(text, found));
+      List<Path> callers =
+          files().stream()
+              .filter(
+                  it ->
+                      !HEADER.matcher(it.toString()).matches()
+                          && !Files.isSymbolicLink(root.resolve(it)))
+              .toList();
+      read(
+          Set.copyOf(GitIgnore.unignored(root, callers))::contains,
+          (_, text) -> addCalls(text, found));
       literals = found;
     }
     return List.copyOf(literals.getOrDefault(List.of(function, count, position), Set.of()));
