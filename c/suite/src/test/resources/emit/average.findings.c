@@ -5,7 +5,8 @@
  * go unnoticed: compile with -fsanitize=address,undefined to detect it.
  *
  * Build and run in this folder; clang takes the same flags as gcc:
- *     gcc -O0 -ffp-contract=off -o findings_average findings_average.c -lm
+ *     cc -c farkas_confine.c
+ *     gcc -O0 -ffp-contract=off -o findings_average findings_average.c -lm farkas_confine.o
  *     ./findings_average      runs all tests, each in its own process
  *     ./findings_average 3    runs only test 3, without fork(), for debugging
  *

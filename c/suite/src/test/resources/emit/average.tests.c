@@ -5,7 +5,8 @@
  * A failing test means that the behaviour has changed, not that it is wrong.
  *
  * Build and run in this folder; clang takes the same flags as gcc:
- *     gcc -O0 -ffp-contract=off -o test_average test_average.c -lm
+ *     cc -c farkas_confine.c
+ *     gcc -O0 -ffp-contract=off -o test_average test_average.c -lm farkas_confine.o
  *     ./test_average      runs all tests, each in its own process
  *     ./test_average 3    runs only test 3, without fork(), for debugging
  *

@@ -6,8 +6,9 @@
  *
  * The tests are for Check.
  * Build and run them in this folder; clang takes the same flags as gcc:
+ *     cc -c farkas_confine.c
  *     gcc -O0 -ffp-contract=off $(pkg-config --cflags check) \
- *         -o test_door_open test_door_open.c $(pkg-config --libs check) -lm
+ *         -o test_door_open test_door_open.c $(pkg-config --libs check) -lm farkas_confine.o
  *     ./test_door_open    runs all tests; CK_VERBOSITY and CK_RUN_CASE work as usual
  *
  * Check runs each test in its own process. With CK_FORK=no or -DFARKAS_ONE_PROCESS,

@@ -6,8 +6,9 @@
  *
  * The tests are for cmocka.
  * Build and run them in this folder; clang takes the same flags as gcc:
+ *     cc -c farkas_confine.c
  *     gcc -O0 -ffp-contract=off $(pkg-config --cflags cmocka) \
- *         -o test_door_open test_door_open.c $(pkg-config --libs cmocka) -lm
+ *         -o test_door_open test_door_open.c $(pkg-config --libs cmocka) -lm farkas_confine.o
  *     ./test_door_open    runs all tests; CMOCKA_TEST_FILTER and CMOCKA_MESSAGE_OUTPUT work as usual
  *
  * A test whose call ends the process runs in its own process. All tests do so if state,

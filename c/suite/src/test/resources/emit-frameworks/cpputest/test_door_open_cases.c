@@ -6,9 +6,10 @@
  *
  * The tests are for CppUTest.
  * Build and run them in this folder; clang takes the same flags as gcc:
+ *     cc -c farkas_confine.c
  *     gcc -O0 -ffp-contract=off $(pkg-config --cflags cpputest) -c test_door_open_cases.c
  *     g++ $(pkg-config --cflags cpputest) -o test_door_open test_door_open.cpp test_door_open_cases.o \
- *         $(pkg-config --libs cpputest) -lm
+ *         $(pkg-config --libs cpputest) -lm farkas_confine.o
  *     ./test_door_open    runs all tests; options such as -v and -n work as usual
  *
  * A test whose call ends the process runs in its own process. All tests do so if state,

@@ -6,8 +6,9 @@
  *
  * The tests are for doctest.
  * Build and run them in this folder; clang takes the same flags as gcc:
+ *     cc -c farkas_confine.c
  *     gcc -O0 -ffp-contract=off -c test_door_open_cases.c
- *     g++ -o test_door_open test_door_open.cpp test_door_open_cases.o -pthread -lm
+ *     g++ -o test_door_open test_door_open.cpp test_door_open_cases.o -pthread -lm farkas_confine.o
  *     ./test_door_open    runs all tests
  *
  * A test whose call ends the process, or that needs fresh static variables, forks.

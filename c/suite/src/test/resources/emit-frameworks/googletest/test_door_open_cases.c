@@ -6,9 +6,10 @@
  *
  * The tests are for GoogleTest.
  * Build and run them in this folder; clang takes the same flags as gcc:
+ *     cc -c farkas_confine.c
  *     gcc -O0 -ffp-contract=off $(pkg-config --cflags gtest) -c test_door_open_cases.c
  *     g++ $(pkg-config --cflags gtest) -o test_door_open test_door_open.cpp test_door_open_cases.o \
- *         $(pkg-config --libs gtest) -lm
+ *         $(pkg-config --libs gtest) -lm farkas_confine.o
  *     ./test_door_open    runs all tests; options such as --gtest_filter work as usual
  *
  * A test whose call ends the process is a death test. All tests are death tests if

@@ -6,12 +6,13 @@
  *
  * The tests are for Unity.
  * Build and run them in this folder; clang takes the same flags as gcc:
- *     gcc -O0 -ffp-contract=off -I UNITY -o test_door_open test_door_open.c run_test_door_open.c UNITY/unity.c -lm
+ *     cc -c farkas_confine.c
+ *     gcc -O0 -ffp-contract=off -I UNITY -o test_door_open test_door_open.c run_test_door_open.c UNITY/unity.c -lm farkas_confine.o
  *     (UNITY is the folder of Unity's unity.c and unity.h)
  *     ./test_door_open    runs all tests
  *
  * Ceedling accepts this test file and generates its own runner. Use run_test_door_open.c
- * if you do not use Ceedling.
+ * if you do not use Ceedling. Give Ceedling farkas_confine.c as a support file.
  *
  * A test whose call ends the process runs in its own process. All tests do so if state,
  * such as a static local, would otherwise carry over between tests. Without fork(), or

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.emit.confine.Confinement;
 
 /**
  * An emitted program: how it says it wants to be built, and its tests in order.
@@ -99,6 +100,7 @@ record EmittedSuite(Path file, String command, List<String> tests, Path source) 
       throw new IllegalStateException("unexpected build command: " + command);
     }
     return command
+        .replace(" " + Confinement.OBJECT, "")
         .replaceFirst("^gcc", Matcher.quoteReplacement(compiler))
         .replace(output, "-o '" + program + "' " + objects + " ");
   }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Shell;
 import org.farkas.emit.board.BoardRuntime;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.request.PinnedValues;
@@ -81,14 +82,14 @@ public record LinkedSuite(
                     OtherFile::renamings,
                     LinkedHashMap::new,
                     Collectors.mapping(OtherFile::path, Collectors.toList())));
-    List<String> commands = new ArrayList<>();
+    List<String> commands = new ArrayList<>(List.of(Confinement.command(false)));
     List<String> inputs = new ArrayList<>(List.of(program + ".c"));
     groups.forEach(
         (own, paths) -> {
           inputs.add(program + inputs.size() + ".o");
           commands.add(start + words(flags, own, paths) + " -r -nostdlib -o " + inputs.getLast());
         });
-    commands.add(start + words(flags, inputs, List.of("-lm", "-o", program)));
+    commands.add(start + words(flags, inputs, List.of(Confinement.OBJECT, "-lm", "-o", program)));
     return String.join("\n *   ", commands);
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Shell;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmittedFile;
@@ -95,6 +96,11 @@ public final class SuiteHeader {
 
   /** Commands that must go before: they make objects of files with flags of their own. */
   public static List<String> preparations(EmissionRequest request) {
+    String confinement = Confinement.command(request.source().pointerBytes() == Integer.BYTES);
+    return Stream.concat(Stream.of(confinement), preparationsOfOthers(request)).toList();
+  }
+
+  private static Stream<String> preparationsOfOthers(EmissionRequest request) {
     return request.others().stream()
         .filter(each -> !each.ownFlags().isEmpty())
         .map(
@@ -103,8 +109,7 @@ public final class SuiteHeader {
                     .formatted(
                         compiler(request),
                         String.join(" ", each.ownFlags()),
-                        Shell.word(each.path())))
-        .toList();
+                        Shell.word(each.path())));
   }
 
   /** The C compiler with the flags that the source needs. */
@@ -117,7 +122,7 @@ public final class SuiteHeader {
 
   /** What a program is linked with. */
   public static String libraries(EmissionRequest request) {
-    return String.join(" ", request.compilers().libraries());
+    return String.join(" ", request.compilers().libraries()) + " " + Confinement.OBJECT;
   }
 
   private static void comment(CodeText out, String text) {

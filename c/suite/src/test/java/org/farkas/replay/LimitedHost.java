@@ -54,6 +54,16 @@ public enum LimitedHost {
         .formatted(call, testOfSecondArgument, error);
   }
 
+  /** Whether this machine itself has Landlock, in a version that also confines truncation. */
+  public static boolean hasLandlock(Path folder) throws IOException, InterruptedException {
+    Path file =
+        Files.writeString(
+            folder.resolve("landlock.c"),
+            "long syscall(long, ...); int main(void) { return syscall(444, 0L, 0L, 1L) < 3; }");
+    Path program = NativeBuild.executable(folder, "landlock", "gcc", List.of(file.toString()));
+    return new ProcessBuilder(program.toString()).start().waitFor() == 0;
+  }
+
   /** Builds a program that runs its arguments as a command on this host. */
   public Path launcher(Path folder) throws IOException {
     Path file =

@@ -50,7 +50,8 @@ class FrameworkCommandTest extends CommandLineFixture {
   void aSuiteForAFrameworkSaysWhatEachTestIsThereForAndFindingsStayPlain() throws IOException {
     assertThat(generateFor("check", UNIT)).isZero();
 
-    assertThat(tests("half")).containsExactly("findings_half.c", "inputs.json", "test_half.c");
+    assertThat(tests("half"))
+        .containsExactly("farkas_confine.c", "findings_half.c", "inputs.json", "test_half.c");
     assertThat(text("test_half.c"))
         .contains("#include <check.h>")
         .contains("tcase_add_exit_test(")
@@ -69,7 +70,8 @@ class FrameworkCommandTest extends CommandLineFixture {
 
     assertThat(said()).containsOnlyOnce("Unity is not installed");
     assertThat(tests("half"))
-        .containsExactly("findings_half.c", "inputs.json", "run_test_half.c", "test_half.c");
+        .containsExactly(
+            "farkas_confine.c", "findings_half.c", "inputs.json", "run_test_half.c", "test_half.c");
   }
 
   @Test
@@ -91,7 +93,7 @@ class FrameworkCommandTest extends CommandLineFixture {
         .contains("suite-refused-by-framework")
         .contains("UnityFail")
         .contains("try --framework plain");
-    assertThat(tests("half")).containsExactly("findings_half.c", "inputs.json");
+    assertThat(tests("half")).containsExactly("farkas_confine.c", "findings_half.c", "inputs.json");
     String result = Files.readString(folder.resolve("out/half/result.json"));
     assertThat(result).contains("no test program was written: test_half.c was not written");
     assertThat(result.substring(result.indexOf("\"findings\""))).doesNotContain("was not written");

@@ -29,7 +29,7 @@ class SuiteNameTest extends ProjectFixture {
   private void assertOnlyLatchHasASuffix() {
     assertThat(root().resolve("test/farkas/tests").toFile().list())
         .filteredOn(name -> name.endsWith(".c"))
-        .containsExactlyInAnyOrder("test_latch_farkas.c", "test_lamp.c");
+        .containsExactlyInAnyOrder("farkas_confine.c", "test_latch_farkas.c", "test_lamp.c");
     assertThat(root().resolve("test/farkas/modules").toFile().list())
         .containsExactlyInAnyOrder("latch", "lamp");
   }

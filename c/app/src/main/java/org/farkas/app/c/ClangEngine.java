@@ -43,6 +43,7 @@ import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.mutants.MutantRun;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.exec.library.Surroundings;
 import org.farkas.exec.machine.Machine;
@@ -625,6 +626,8 @@ public final class ClangEngine implements UnitEngine {
       suite.build().map(BuildFile::of).ifPresent(files::add);
       if (delivery.options().format().filter(TestComp.class::isInstance).isPresent()) {
         TestCompArchive.of(programs.files()).ifPresent(files::add);
+      } else if (!programs.files().isEmpty()) {
+        files.add(OutputFile.text("tests/" + Confinement.SOURCE, Confinement.text(), false));
       }
       return programs.withFiles(files);
     } catch (DiagnosticException e) {

@@ -27,6 +27,7 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.replay.trial.CppTrial;
+import org.farkas.replay.trial.RefusedCall;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteTrial;
 import org.farkas.source.FunctionInfo;
@@ -265,6 +266,7 @@ public final class CppDelivery {
         .forEach(
             (number, why) -> {
               if (why.equals(SuiteTrial.TIMED_OUT)
+                  || RefusedCall.isReason(why)
                   || !bodies.dropsRecording(numbered.get(number - 1), why)) {
                 tests.weaken(numbered.get(number - 1), why);
               }

@@ -19,6 +19,7 @@ import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.exec.observe.Observation;
+import org.farkas.replay.trial.RefusedCall;
 import org.farkas.replay.trial.SuiteTrial;
 import org.farkas.report.Remark;
 import org.farkas.testcase.InputVector;
@@ -71,7 +72,7 @@ final class TestStates {
    */
   void weaken(EmissionTest test, String reason) {
     String name = SuiteParts.test(test);
-    if (reason.equals(SuiteTrial.TIMED_OUT)) {
+    if (reason.equals(SuiteTrial.TIMED_OUT) || RefusedCall.isReason(reason)) {
       leaveOut(name, reason);
     } else if (test.isObserved()) {
       DebugLog.log("%s loses the checks that the machine supplies: %s", name, reason);

@@ -3,6 +3,7 @@ package org.farkas.app.run;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,8 +89,11 @@ final class HostRunner {
     HostResults results = new HostResults(syntax, names);
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(syntax.arguments(build));
-    try (RunningCommand running =
-        new RunningCommand(command, scratch, ResultSyntax.environment(), budget)) {
+    // A suite that is stopped cannot remove its temporary folder, so that lies in the scratch
+    // folder.
+    Map<String, String> environment = new HashMap<>(ResultSyntax.environment());
+    environment.put("TMPDIR", scratch.toAbsolutePath().toString());
+    try (RunningCommand running = new RunningCommand(command, scratch, environment, budget)) {
       long deadline = RunningCommand.deadline(timeoutMillis + MARGIN_MILLIS);
       RunningCommand.Event event = running.next(deadline);
       for (; event instanceof RunningCommand.Line line; event = running.next(deadline)) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import org.farkas.base.ChildProcess;
 import org.farkas.base.Resources;
 import org.farkas.base.ToolRun;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.frontend.clang.suite.MarkedSuite;
 import org.farkas.model.Decision;
 import org.farkas.replay.trial.SuiteBuild;
@@ -110,6 +111,8 @@ record HostPaths(Path tests, SuiteBuild build, int part, Path scratch) {
               .directory(scratch.toFile())
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+      builder.environment().put(Confinement.WRITABLE, scratch.toAbsolutePath().toString());
+      builder.environment().put("TMPDIR", scratch.toAbsolutePath().toString());
       boolean ended = ChildProcess.run(builder, TEST_MILLIS).isPresent();
       ByteBuffer head = read(steps, HEAD_BYTES);
       if (!ended || head.getInt() != 1) {

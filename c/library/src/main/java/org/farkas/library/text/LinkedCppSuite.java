@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.values.CatchChecks;
@@ -169,10 +170,11 @@ public record LinkedCppSuite(
              *
              * Build and run in this folder:
              *   %s
+             *   %s
              *   ./findings_%s
              */
             """
-                .formatted(command.replace("*/", "*''/"), unit));
+                .formatted(Confinement.command(false), command.replace("*/", "*''/"), unit));
     out.append(includes).append(PROCESSES).append('\n').append(stubs()).append(support);
     runs.forEach(
         it -> out.append("static void finding_%s() {\n%s}\n\n".formatted(it.id, it.plainText())));

@@ -12,6 +12,7 @@ import org.farkas.app.project.build.Makefile;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.ProjectFiles;
 import org.farkas.emit.SharedRuntimeStyle;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.output.OutputFile;
@@ -26,9 +27,11 @@ record BuildFiles(CProject project) {
     return OutputFile.text(ProjectLayout.TESTS + "/" + name, content, true);
   }
 
-  /** Writes the headers that suites may include. */
+  /** Writes the headers that suites may include, and the file that they are linked with. */
   ExitStatus writeHeaders() {
-    ExitStatus status = writeHeader(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header()));
+    ExitStatus status =
+        writeHeader(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header()))
+            .and(writeHeader(text(Confinement.SOURCE, Confinement.text())));
     return project.chosen().stream().anyMatch(it -> Language.of(Path.of(it.file())) == Language.CPP)
         ? status.and(writeHeader(text(CppSuite.SHARED_STUBS, CppSuite.sharedStubs())))
         : status;
@@ -73,13 +76,40 @@ record BuildFiles(CProject project) {
     List<SuiteBuild> listed =
         before.stream().filter(it -> makefile.contains("\n" + it.program() + ":")).toList();
     Stream.of(true, false).flatMap(it -> files(listed, it).stream()).forEach(project.files::expect);
+    expectUnconfined(listed);
     deleteUnusedHeader();
-    return project.write(files(now, needed));
+    ExitStatus status = project.write(files(now, needed));
+    if (!now.isEmpty()) {
+      Stream.of(Makefile.FILE_NAME, CMakeLists.FILE_NAME).forEach(this::warnIfUnconfined);
+    }
+    return status;
+  }
+
+  private void expectUnconfined(List<SuiteBuild> listed) {
+    List<SuiteBuild> builds = sorted(listed);
+    Stream.of(true, false)
+        .map(needed -> text(Makefile.FILE_NAME, Makefile.unconfined(builds, needed)))
+        .forEach(project.files::expect);
+    project.files.expect(text(CMakeLists.FILE_NAME, CMakeLists.unconfined(builds)));
+  }
+
+  /** Farkas does not change a build file that the user has edited. */
+  private void warnIfUnconfined(String name) {
+    String path = ProjectLayout.TESTS + "/" + name;
+    if (!ProjectFiles.text(project.layout.resolve(path), StandardCharsets.ISO_8859_1)
+        .contains(Confinement.SOURCE)) {
+      project.user.note(
+          "warning: the edited %s builds suites that can change your files; link %s into each, or delete %1$s to get a new one"
+              .formatted(path, Confinement.SOURCE));
+    }
+  }
+
+  private static List<SuiteBuild> sorted(List<SuiteBuild> suites) {
+    return suites.stream().sorted(Comparator.comparing(SuiteBuild::program)).toList();
   }
 
   private static List<OutputFile> files(List<SuiteBuild> suites, boolean needed) {
-    List<SuiteBuild> builds =
-        suites.stream().sorted(Comparator.comparing(SuiteBuild::program)).toList();
+    List<SuiteBuild> builds = sorted(suites);
     List<OutputFile> outputs = new ArrayList<>();
     outputs.add(text(Makefile.FILE_NAME, Makefile.of(builds, needed)));
     outputs.add(text(CMakeLists.FILE_NAME, CMakeLists.of(builds)));

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import org.farkas.base.Shell;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.syntax.CharacterText;
@@ -48,7 +49,8 @@ final class Unity extends TestFramework {
         .more(
             "Ceedling accepts this test file and generates its own runner. Use run_%s.c"
                 .formatted(name),
-            "if you do not use Ceedling.",
+            "if you do not use Ceedling. Give Ceedling %s as a support file."
+                .formatted(Confinement.SOURCE),
             "")
         .processes();
   }

@@ -50,6 +50,7 @@ public final class ReplayRuntime {
           "states.h",
           "fuzzer.h",
           "container.h",
+          "refusals.h",
           "child.h",
           "library.h",
           "heap.h",

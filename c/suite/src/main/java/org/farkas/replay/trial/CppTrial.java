@@ -194,6 +194,7 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
       List<String> objects = new ArrayList<>(List.of(object));
       linked.forEach(each -> objects.add(each.object()));
       List<String> libraries = new ArrayList<>(tests.libraries());
+      libraries.add(RefusedCall.REPORTING);
       Path program = Files.createTempDirectory(builds.scratch, "trial").resolve("program");
       Path log = program.resolveSibling("output.txt");
       ToolRun built = compiler.link(objects, libraries, program);

@@ -103,7 +103,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source, boole
       SuiteCompiler linker, List<String> objects, int tests, Path work) {
     Path program = work.resolve("program");
     List<String> inputs = Stream.concat(objects.stream(), library.linkFlags().stream()).toList();
-    ToolRun linked = linker.link(inputs, List.of(), program);
+    ToolRun linked = linker.link(inputs, List.of(RefusedCall.REPORTING), program);
     if (!linked.succeeded()) {
       return Optional.of("it does not link: " + NativeBuild.firstErrors(linked.output()));
     }
@@ -112,6 +112,10 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source, boole
       ran = linker.run(List.of(program.toString()));
     } catch (DiagnosticException e) {
       return Optional.of(e.diagnostic().message());
+    }
+    Optional<RefusedCall> refused = RefusedCall.firstIn(ran.output());
+    if (refused.isPresent()) {
+      return refused.map(RefusedCall::reason);
     }
     boolean passed =
         ran.succeeded() && library.framework().allPassed(tests).matcher(ran.output()).find();

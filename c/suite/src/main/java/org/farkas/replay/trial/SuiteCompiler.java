@@ -15,6 +15,7 @@ import org.farkas.base.Activity;
 import org.farkas.base.ContentHash;
 import org.farkas.base.FrontEndPass;
 import org.farkas.base.ToolRun;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.request.AccessHooks;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.replay.build.LinkCommand;
@@ -182,9 +183,31 @@ public record SuiteCompiler(
     }
     List<String> command =
         new ArrayList<>(compilers.apply(build.cpp() ? Language.CPP : Language.C));
-    Stream.of(build.widthFlags(), inputs, build.libraries(), List.of("-o", program.toString()))
+    command.addAll(build.widthFlags());
+    Compiled confinement = confinement(command);
+    if (!confinement.run().succeeded()) {
+      return confinement.run();
+    }
+    inputs.add(confinement.object());
+    Stream.of(inputs, build.libraries(), List.of("-o", program.toString()))
         .forEach(command::addAll);
     return runner.apply(command);
+  }
+
+  /** Compiles what a program outside the container is linked with, once for each compiler. */
+  private Compiled confinement(List<String> compiler) {
+    Path object = scratch.resolve("confine-" + new ContentHash().add(compiler) + ".o");
+    if (Files.exists(object)) {
+      return new Compiled(new ToolRun(0, ""), object.toString());
+    }
+    try {
+      Path source = Files.writeString(scratch.resolve(Confinement.SOURCE), Confinement.text());
+      List<String> command = new ArrayList<>(compiler);
+      command.addAll(List.of("-fPIC", "-x", "c", "-c", source.toString(), "-o", object.toString()));
+      return new Compiled(run(command), object.toString());
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(scratch, e);
+    }
   }
 
   /** Links objects with the container, the libraries of the build, and further ones. */

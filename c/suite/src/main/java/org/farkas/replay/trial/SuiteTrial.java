@@ -122,7 +122,7 @@ public record SuiteTrial(TrialSource source) {
               .forEach(each -> objects.add(each.object())); // the linker misses a failed one
         }
         objects.add(tests.object());
-        built = builder.link(objects, List.of(), program);
+        built = builder.link(objects, List.of(RefusedCall.REPORTING), program);
         List<String> larger = source.suited().withAtomicLibrary().libraries();
         if (TrialSource.missesAtomic(built.output())
             && builder.link(objects, larger, program).succeeded()) {
@@ -158,9 +158,20 @@ public record SuiteTrial(TrialSource source) {
   static Result of(String compiler, ToolRun ran) {
     SortedMap<Integer, String> failed = new TreeMap<>();
     StringBuilder comments = new StringBuilder();
-    for (String line : ran.output().lines().filter(each -> !each.isEmpty()).toList()) {
+    List<String> lines = ran.output().lines().filter(each -> !each.isEmpty()).toList();
+    Optional<RefusedCall> ofProgram =
+        lines.stream()
+            .flatMap(line -> RefusedCall.of(line).stream())
+            .filter(RefusedCall::concernsAllTests)
+            .findFirst();
+    Optional<RefusedCall> refused = ofProgram;
+    for (String line : lines) {
       Optional<TapVerdict> verdict = TapVerdict.of(line);
-      if (verdict.isPresent() && !verdict.get().ok()) {
+      refused = refused.or(() -> RefusedCall.of(line));
+      if (verdict.isPresent() && refused.isPresent()) {
+        failed.putIfAbsent(verdict.get().number(), refused.get().reason());
+        refused = ofProgram;
+      } else if (verdict.isPresent() && !verdict.get().ok()) {
         failed.putIfAbsent(verdict.get().number(), reason(compiler, comments.toString()));
       } else if (verdict
           .flatMap(TapVerdict::skipped)
@@ -175,6 +186,9 @@ public record SuiteTrial(TrialSource source) {
       } else {
         comments.setLength(0);
       }
+    }
+    if (failed.isEmpty() && refused.isPresent()) {
+      return new Result(failed, Optional.of(TrialFailure.of(refused.get().reason())));
     }
     String end =
         "when built with %s, the program exits with %d"

@@ -120,7 +120,7 @@ enum {
   farkas_path_count = sizeof farkas_path_calls / sizeof *farkas_path_calls,
   farkas_allowed_count = sizeof farkas_allowed_calls / sizeof *farkas_allowed_calls,
   farkas_self_count = sizeof farkas_self_calls / sizeof *farkas_self_calls,
-  farkas_filter_capacity = 48 + farkas_allowed_count * 4 + farkas_path_count * 2 + farkas_self_count * 7
+  farkas_filter_capacity = 56 + farkas_allowed_count * 4 + farkas_path_count * 2 + farkas_self_count * 7
 };
 
 static struct sock_filter farkas_filter[farkas_filter_capacity];
@@ -137,13 +137,15 @@ enum {
   farkas_load = BPF_LD | BPF_W | BPF_ABS,
   farkas_equal = BPF_JMP | BPF_JEQ | BPF_K,
   farkas_not_less = BPF_JMP | BPF_JGE | BPF_K,
-  farkas_give = BPF_RET | BPF_K,
-#ifdef FARKAS_SANITIZE
-  farkas_refuse = SECCOMP_RET_TRAP /* the call is not made, and sanitizer.h reports it */
-#else
-  farkas_refuse = SECCOMP_RET_ERRNO | 1 /* EPERM */
-#endif
+  farkas_give = BPF_RET | BPF_K
 };
+
+/* After a trap the call is not made either, and sanitizer.h or refusals.h reports it. */
+#ifdef FARKAS_SANITIZE
+static uint32_t farkas_refuse = SECCOMP_RET_TRAP;
+#else
+static uint32_t farkas_refuse = SECCOMP_RET_ERRNO | 1 /* EPERM */;
+#endif
 
 /* A search tree over the sorted calls: when a filter is installed, the kernel evaluates it for each
    system call there is, so its depth is what a test pays for. */
@@ -180,7 +182,7 @@ static void farkas_filter_refuse_owners(uint32_t fcntl_call) {
 }
 
 #ifdef FARKAS_CONTAINER_FOR_TRIALS
-static void farkas_handle_tgkill(void);
+static void farkas_handle_traps(void);
 
 /*
  * abort() and raise() call tgkill, also in children of the test program, whose numbers the filter
@@ -188,8 +190,14 @@ static void farkas_handle_tgkill(void);
  * traps, and the handler of trial.c, which the program can't replace, stands in for it.
  */
 static void farkas_filter_signals_of_children(int scoped) {
-  if (!scoped) {
-    farkas_handle_tgkill();
+  if (farkas_refuse == SECCOMP_RET_TRAP) {
+    /* The handler keeps SIGSYS unblocked. It reads the mask itself, with no new one. */
+    farkas_filter_case(__NR_rt_sigprocmask, 1, 0, SECCOMP_RET_ALLOW);
+    farkas_filter_add(farkas_equal, __NR_rt_sigprocmask, 0, 1);
+    farkas_filter_add(farkas_give, SECCOMP_RET_TRAP, 0, 0);
+  }
+  if (!scoped || farkas_refuse == SECCOMP_RET_TRAP) {
+    farkas_handle_traps();
     farkas_filter_case(__NR_rt_sigaction, 0, SIGSYS, SECCOMP_RET_ERRNO | 0);
   }
   farkas_filter_add(farkas_equal, __NR_tgkill, 0, 1);
@@ -226,12 +234,10 @@ static void farkas_filter_build(void) {
   farkas_filter_refuse_owners(__NR_fcntl64);
 #endif
 #endif
-#ifndef FARKAS_SANITIZE
-  for (unsigned i = 0; i < farkas_path_count; i++) {
+  for (unsigned i = 0; i < farkas_path_count && farkas_refuse != SECCOMP_RET_TRAP; i++) {
     farkas_filter_add(farkas_equal, farkas_path_calls[i], 0, 1);
     farkas_filter_add(farkas_give, SECCOMP_RET_ERRNO | 2 /* ENOENT */, 0, 0);
   }
-#endif
   for (unsigned i = 0; i < farkas_self_count; i++) {
     farkas_filter_add(farkas_equal, farkas_self_calls[i], 0, 6);
     farkas_filter_add(farkas_load, offsetof(struct seccomp_data, args) + 4, 0, 0);

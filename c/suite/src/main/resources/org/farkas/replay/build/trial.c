@@ -16,6 +16,7 @@ enum { farkas_container_landlock = 1, farkas_container_seccomp = 2, farkas_conta
 static uint64_t farkas_address_space = UINT64_C(2) << 30;
 
 #include "container.h"
+#include "refusals.h"
 
 extern int __sigaction(int, const struct sigaction *, struct sigaction *); /* sigaction may be a stub */
 
@@ -45,29 +46,42 @@ static long farkas_signal_thread(int thread, int signal) {
   return status;
 }
 
-/* Stands in for tgkill where the filter traps it; see farkas_filter_signals_of_children. */
-static void farkas_on_tgkill(int signal, siginfo_t *call, void *context) {
-  greg_t *registers = ((ucontext_t *)context)->uc_mcontext.gregs;
+/* Stands in for the calls that the filter traps; see farkas_filter_signals_of_children. */
+static void farkas_on_trap(int signal, siginfo_t *call, void *context) {
+  ucontext_t *interrupted = context;
+  greg_t *registers = interrupted->uc_mcontext.gregs;
 #ifdef __x86_64__
-  enum { result = REG_RAX, process = REG_RDI, thread = REG_RSI, sent = REG_RDX };
+  greg_t *result = &registers[REG_RAX];
+  long arguments[] = {registers[REG_RDI], registers[REG_RSI], registers[REG_RDX], registers[REG_R10]};
 #else
-  enum { result = REG_EAX, process = REG_EBX, thread = REG_ECX, sent = REG_EDX };
+  greg_t *result = &registers[REG_EAX];
+  long arguments[] = {registers[REG_EBX], registers[REG_ECX], registers[REG_EDX], registers[REG_ESI]};
 #endif
   if (call->si_code != 1 /* SYS_SECCOMP */) {
     farkas_exit(128 + signal); /* the program has raised SIGSYS itself */
   }
-  registers[result] = (int)registers[process] == farkas_call0(__NR_getpid)
-      ? farkas_signal_thread((int)registers[thread], (int)registers[sent])
-      : -1 /* EPERM */;
+  if (call->si_syscall == __NR_tgkill) {
+    *result = (int)arguments[0] == farkas_call0(__NR_getpid)
+        ? farkas_signal_thread((int)arguments[1], (int)arguments[2])
+        : -farkas_eperm;
+  } else if (call->si_syscall == __NR_rt_sigprocmask) {
+    *result = farkas_change_mask((uint64_t *)&interrupted->uc_sigmask, arguments);
+  } else {
+    *result = farkas_judge_call((uint32_t)call->si_syscall, arguments);
+  }
 }
 
-static void farkas_handle_tgkill(void) {
+static void farkas_handle_traps(void) {
   static const struct sigaction action = {
-      .sa_sigaction = farkas_on_tgkill, .sa_flags = SA_SIGINFO | SA_NODEFER};
+      .sa_sigaction = farkas_on_trap, .sa_flags = SA_SIGINFO | SA_NODEFER};
   __sigaction(SIGSYS, &action, 0);
 }
 
 static void farkas_enter(void) {
+  if (farkas_reports_refusals != NULL) {
+    farkas_prepare_reports();
+    farkas_refuse = SECCOMP_RET_TRAP;
+  }
   farkas_landlock_prepare();
   if ((farkas_container_enter(60) & farkas_container_seccomp) == 0) {
     static const char message[] = "farkas: no container\n";

@@ -14,6 +14,15 @@ static int farkas_temporary_file = -1;
 
 /* In place of the C library's. */
 int mkstemp(char *name) {
+  const char *in_tmp = farkas_after(name, "/tmp/");
+  if (in_tmp != NULL && !farkas_contains(in_tmp, "/")) {
+    /* As in a delivered suite, the name becomes one in the current folder. */
+    name[0] = '.';
+    name[in_tmp - name - 1] = '-';
+  }
+  if (farkas_reports_refusals != NULL) {
+    farkas_judge_path(name, 1);
+  }
   int file = (int)farkas_call2(__NR_memfd_create, "farkas", 0);
   if (file < 0) {
     *__errno_location() = -file;
@@ -60,6 +69,16 @@ static int farkas_copy_of(int file) {
   return copy;
 }
 
+static void *farkas_open_other(const char *name, const char *mode) {
+  long flags = mode[0] != 'r' ? farkas_open_creating : farkas_contains(mode, "+") ? 02 /* O_RDWR */ : 0;
+  long file = farkas_reports_refusals != NULL ? farkas_judge_open(name, flags) : -farkas_enoent;
+  if (file < 0) {
+    *__errno_location() = (int)-file;
+    return NULL;
+  }
+  return fdopen((int)file, mode);
+}
+
 /*
  * Likewise: of all files only the last temporary one can be opened by its name, and those that a
  * test has made in memory can be read. The library search has its own fopen.
@@ -74,8 +93,7 @@ __attribute__((weak)) void *fopen(const char *name, const char *mode) {
     i++;
   }
   if (farkas_temporary_file < 0 || name[i] != farkas_temporary_name[i]) {
-    *__errno_location() = 2; /* no such file */
-    return NULL;
+    return farkas_open_other(name, mode);
   }
   farkas_call3(__NR_lseek, farkas_temporary_file, 0, 0);
   return fdopen((int)farkas_call1(__NR_dup, farkas_temporary_file), mode);

@@ -22,6 +22,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.SharedRuntimeStyle;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.job.output.OutputFile;
@@ -91,9 +92,14 @@ final class DifferenceTests {
   String add(Draft suite) {
     suite.text().texts().forEach((name, text) -> store(Draft.file(name, text)));
     suite.others().forEach(this::store);
-    builds.add(suite.build());
-    job.store(FOLDER + Makefile.FILE_NAME, Makefile.of(builds, true));
+    addToMakefile(suite.build());
     return FOLDER + suite.build().parts().getFirst().source();
+  }
+
+  private void addToMakefile(SuiteBuild build) {
+    builds.add(build);
+    job.store(FOLDER + Makefile.FILE_NAME, Makefile.of(builds, true));
+    job.store(FOLDER + Confinement.SOURCE, Confinement.text());
   }
 
   private Path in(boolean old, Path path) {
@@ -129,8 +135,7 @@ final class DifferenceTests {
     if (old && run.end() == CommittedSuite.End.NOT_BUILT) {
       job.user.note(FOLDER + other.name() + " builds only with the old version");
     } else {
-      builds.add(other.build());
-      job.store(FOLDER + Makefile.FILE_NAME, Makefile.of(builds, true));
+      addToMakefile(other.build());
     }
     return examples.stream()
         .filter(

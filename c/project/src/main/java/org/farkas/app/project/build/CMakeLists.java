@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.request.AccessHooks;
 import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.replay.trial.SuiteBuild;
@@ -29,6 +30,26 @@ public final class CMakeLists {
   private CMakeLists() {}
 
   public static String of(List<SuiteBuild> suites) {
+    StringBuilder out = new StringBuilder(unconfined(suites));
+    if (!suites.isEmpty()) {
+      out.append("\n# Each suite moves to a new temporary folder, and can write only there.\n");
+    }
+    for (SuiteBuild suite : suites) {
+      String name = "farkas_" + suite.program();
+      String lines = "target_sources(%s PRIVATE %s)\n".formatted(name, Confinement.SOURCE);
+      if (!suite.widthFlags().isEmpty()) {
+        lines +=
+            "target_compile_options(%s PRIVATE %s)\n".formatted(name, options(suite.widthFlags()));
+      }
+      out.append(suite.needsClang() ? "if(TARGET %s)\n%sendif()\n".formatted(name, lines) : lines);
+    }
+    return out.toString();
+  }
+
+  /**
+   * The text that releases without {@link Confinement} wrote, which a committed folder may hold.
+   */
+  public static String unconfined(List<SuiteBuild> suites) {
     StringBuilder out = new StringBuilder(HEAD);
     out.append(
         "project(farkas_tests %s)\nenable_testing()\n"

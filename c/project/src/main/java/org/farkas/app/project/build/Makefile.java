@@ -2,11 +2,13 @@ package org.farkas.app.project.build;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.base.Shell;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.request.AccessHooks;
 import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
@@ -102,6 +104,17 @@ public final class Makefile {
 
   /** The text; {@code needed} is false if existing tests leave nothing for a suite to cover. */
   public static String of(List<SuiteBuild> suites, boolean needed) {
+    return of(suites, needed, confinementRules(suites));
+  }
+
+  /**
+   * The text that releases without {@link Confinement} wrote, which a committed folder may hold.
+   */
+  public static String unconfined(List<SuiteBuild> suites, boolean needed) {
+    return of(suites, needed, "");
+  }
+
+  private static String of(List<SuiteBuild> suites, boolean needed, String lastRules) {
     String none =
         needed
             ? "echo \"there are no suites: see the errors of farkas generate\"; exit 1"
@@ -134,7 +147,51 @@ public final class Makefile {
     out.append('\n').append(RULES.replace("NO_SUITES", none));
     out.append(copiesRule(suites));
     suites.forEach(suite -> rules(suite, out));
-    return out.append(boards ? "endif\n" : "").toString();
+    return out.append(lastRules).append(boards ? "endif\n" : "").toString();
+  }
+
+  /** Suites for the same compiler and processor share the object. */
+  private static String confinementRules(List<SuiteBuild> suites) {
+    Map<String, List<String>> programsByCompiler =
+        suites.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Makefile::compilerOfConfinement,
+                    LinkedHashMap::new,
+                    Collectors.mapping(SuiteBuild::program, Collectors.toList())));
+    StringBuilder out =
+        new StringBuilder(
+            "\n# Each suite moves to a new temporary folder, and can write only there.\n");
+    int number = 0;
+    for (Map.Entry<String, List<String>> each : programsByCompiler.entrySet()) {
+      number++;
+      out.append(
+          "%1$s: obj/confine-%2$d.o\nobj/confine-%2$d.o: %3$s Makefile | obj\n\t%4$s\n"
+              .formatted(
+                  programsByCompiler.size() == 1
+                      ? "$(PROGRAMS)"
+                      : String.join(" ", each.getValue()),
+                  number,
+                  Confinement.SOURCE,
+                  each.getKey() + " -x c -c $< -o $@"));
+    }
+    return suites.isEmpty() ? "" : out.toString();
+  }
+
+  private static String compilerOf(SuiteBuild suite, boolean cpp) {
+    if (cpp) {
+      return (suite.needsClang() ? "$(CLANG) --driver-mode=g++" : "$(CXX)")
+          + " $(CFLAGS) $(CXXFLAGS)";
+    }
+    return suite.needsClang() ? "$(CLANG) $(CFLAGS)" : "$(CC) $(CFLAGS)";
+  }
+
+  /** Of the user's flags it takes only those that choose the machine, and so has no coverage. */
+  private static String compilerOfConfinement(SuiteBuild suite) {
+    return (suite.needsClang() ? "$(CLANG)" : suite.cpp() ? "$(CXX)" : "$(CC)")
+        + " $(filter -m32 -m64 -mabi=% -mfloat-abi=% --target=% --sysroot=%,$(CFLAGS) $(CXXFLAGS))"
+        + " -fPIC"
+        + words(suite.widthFlags());
   }
 
   /** Chooses the build's compiler unless the user names one. Make's own default for C++ is g++. */
@@ -171,9 +228,6 @@ public final class Makefile {
   }
 
   private static void rules(SuiteBuild suite, StringBuilder out) {
-    String compiler = suite.needsClang() ? "$(CLANG) $(CFLAGS)" : "$(CC) $(CFLAGS)";
-    String cpp =
-        (suite.needsClang() ? "$(CLANG) --driver-mode=g++" : "$(CXX)") + " $(CFLAGS) $(CXXFLAGS)";
     String headers = suite.needsUnity() ? " -I$(UNITY)" : pkgConfig(suite, "--cflags");
     List<String> objects = new ArrayList<>();
     for (SuiteBuild.Part part : suite.parts()) {
@@ -184,7 +238,7 @@ public final class Makefile {
           "\n%s: Makefile | obj\n\t%s%s%s%s -MMD -MP -c %s -o $@\n"
               .formatted(
                   object,
-                  (part.cpp() ? cpp : compiler) + (isOfCpp(suite) ? " $(FILL)" : ""),
+                  compilerOf(suite, part.cpp()) + (isOfCpp(suite) ? " $(FILL)" : ""),
                   flags(suite.flagsOf(part), suite.needsClang(), part.cpp()),
                   headers,
                   // The last -O counts, so the user's comes after the suite's -O0.
@@ -198,7 +252,7 @@ public final class Makefile {
             .formatted(
                 suite.program(),
                 String.join(" ", objects),
-                suite.cpp() ? cpp : compiler,
+                compilerOf(suite, suite.cpp()),
                 words(suite.widthFlags()),
                 framework,
                 words(suite.libraries())));

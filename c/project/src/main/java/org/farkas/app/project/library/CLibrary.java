@@ -192,7 +192,7 @@ final class CLibrary extends OpenLibrary {
     return new SupportText(
         api,
         exposed.preamble(spelling, fixtures) + variables,
-        !replacements.keySet().stream().allMatch(Externals::isAllocator),
+        hasSystemStubs(),
         replacements.values().stream().anyMatch(Externals::isOfFiles));
   }
 
@@ -249,17 +249,50 @@ final class CLibrary extends OpenLibrary {
         .filter(_ -> redirects && !replacements.isEmpty());
   }
 
+  /**
+   * The aliases name the symbols that a file needs with the project's flags. These flags follow
+   * those that the user gives to the build of the suite, and keep the symbols the same. Otherwise
+   * the compiler would turn {@code malloc} and {@code memset} into {@code calloc}, the C library's
+   * headers would turn {@code open} into {@code __open_2} or {@code open64}, and link-time
+   * optimisation would apply the aliases to the stubs themselves.
+   */
+  private List<String> flagsThatKeepSymbols() {
+    List<String> flags = new ArrayList<>(List.of("-fno-lto"));
+    replacements.keySet().stream()
+        .filter(Externals::isAllocator)
+        .forEach(it -> flags.add("-fno-builtin-" + it));
+    if (hasSystemStubs()) {
+      flags.add("-Wp,-U_FORTIFY_SOURCE");
+    }
+    return flags;
+  }
+
+  /** All files of a program must agree on the size of an offset. */
+  private List<String> flagsOf(LibraryFile file) {
+    List<String> flags = suiteFlags(file);
+    return stubHeader().isPresent() && hasSystemStubs()
+        ? Stream.concat(Stream.of("-U_FILE_OFFSET_BITS", "-U_TIME_BITS"), flags.stream()).toList()
+        : flags;
+  }
+
+  private boolean hasSystemStubs() {
+    return !replacements.keySet().stream().allMatch(Externals::isAllocator);
+  }
+
   private boolean hasEqualFlags() {
     return files.stream().map(this::suiteFlags).distinct().count() == 1;
   }
 
   private LinkedSuite suite(SequencedMap<String, LibraryTest> tests) {
-    List<String> first = suiteFlags(files.getFirst());
+    List<String> first = flagsOf(files.getFirst());
     boolean alike = hasEqualFlags();
     List<OtherFile> others = new ArrayList<>();
     for (LibraryFile file : files) {
-      List<String> flags = new ArrayList<>(alike ? List.of() : suiteFlags(file));
-      stubHeader().ifPresent(it -> flags.addAll(List.of("-I.", "-include", Draft.name(it))));
+      List<String> flags = new ArrayList<>(alike ? List.of() : flagsOf(file));
+      if (stubHeader().isPresent()) {
+        flags.addAll(flagsThatKeepSymbols());
+        flags.addAll(List.of("-I.", "-include", Draft.name(stubHeader().get())));
+      }
       flags.addAll(file.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
       others.add(OtherFile.behind(others, pathOf(file.source()), flags));
     }

@@ -22,6 +22,7 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
 import org.farkas.base.Shell;
+import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.TestFramework;
@@ -380,7 +381,7 @@ final class CppLibrary extends OpenLibrary {
                 forTests(suiteFlags(own.getFirst())),
                 List.of(program + ".cpp"),
                 sources().stream().map(SuiteBuild.Part::source).toList(),
-                List.of("-o", program))
+                List.of(Confinement.OBJECT, "-o", program))
             .flatMap(List::stream)
             .map(Shell::word)
             .collect(Collectors.joining(" "));

@@ -43,6 +43,7 @@ import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.TestTitles;
+import org.farkas.replay.trial.RefusedCall;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
@@ -68,6 +69,7 @@ final class LibraryRun {
   private Draft suite;
   private NavigableMap<String, BitSet> slots = new TreeMap<>();
   private String blockingType = "";
+  private boolean gotNewStubs;
 
   LibraryRun(OpenLibrary library, Optional<StoredLibrary> stored) {
     this.library = library;
@@ -265,6 +267,30 @@ final class LibraryRun {
     return some;
   }
 
+  /** New code may call a function that has no stub in the suite yet. The suite then gets it. */
+  private LibraryTrial.Result runCommitted() {
+    try {
+      return trial.run(suite);
+    } catch (DiagnosticException e) {
+      Draft support =
+          library
+              .print(new LinkedHashMap<>())
+              .laidOutLike(Optional.of(suite), /* keepsSource= */ false);
+      Draft repaired =
+          suite.merged(
+              support,
+              new SuiteMerge.Request(
+                  Set.of(), Set.of(), Map.of(), team.code(), SuiteMerge.Support.UPDATE));
+      if (context.whole().cancelled() || repaired.text().hasCodeOf(suite.text())) {
+        throw e;
+      }
+      LibraryTrial.Result result = trial.run(repaired);
+      suite = repaired;
+      gotNewStubs = true;
+      return result;
+    }
+  }
+
   /** Returns the failing tests that the user lets it drop. */
   private Set<String> judge() {
     if (stored.isEmpty()) {
@@ -272,7 +298,7 @@ final class LibraryRun {
     } else if (!suite.text().texts().containsKey(suite.build().parts().getFirst().source())) {
       throw LibraryProgram.failure("the file is missing");
     }
-    LibraryTrial.Result result = trial.run(suite);
+    LibraryTrial.Result result = runCommitted();
     slots = result.slots();
     if (!result.onlyPlain().isEmpty()) {
       context
@@ -311,7 +337,7 @@ final class LibraryRun {
                                 context.layout().resolve(it.path()), StandardCharsets.UTF_8)
                             .replace("\r", "")
                             .equals(new String(it.content(), StandardCharsets.UTF_8)));
-    if (!isCurrent && context.options().policy().checks()) {
+    if ((!isCurrent || gotNewStubs) && context.options().policy().checks()) {
       changes.add(
           ModuleReport.Change.notCompared(
               library.unit,
@@ -360,7 +386,22 @@ final class LibraryRun {
                     Map.of(),
                     team.code(),
                     SuiteMerge.Support.UPDATE));
-    NavigableMap<String, BitSet> passed = trial.run(merged).slots();
+    LibraryTrial.Result tried = trial.runNew(merged);
+    // A committed test may be the cause. It stays, and its build confines it.
+    List<RefusedCall> refused =
+        tried.refused().isEmpty() || suite.text().tests().isEmpty()
+            ? tried.refused()
+            : trial.runNew(printed).refused();
+    if (!refused.isEmpty()) {
+      record.remove(lost, false);
+      context
+          .user()
+          .note(
+              "warning: test_%s gets no new tests, because %s"
+                  .formatted(library.unit, refused.getFirst().reason()));
+      return;
+    }
+    NavigableMap<String, BitSet> passed = tried.slots();
     if (passed.keySet().containsAll(slots.keySet())) {
       lost.removeAll(passed.keySet());
       suite = merged.with(merged.text().without(lost));

@@ -20,6 +20,7 @@ import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryProgram;
+import org.farkas.replay.trial.RefusedCall;
 import org.farkas.report.TestOutcome;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,14 +48,17 @@ final class LibraryTrial {
    *
    * @param slots of those that have passed in both runs
    * @param onlyPlain those that have passed only without sanitizers
+   * @param refused what the plain run has tried to do beyond its folder
    */
   record Result(
       Map<String, String> failed,
       Map<String, String> notBuilt,
       NavigableMap<String, BitSet> slots,
-      List<String> onlyPlain) {
+      List<String> onlyPlain,
+      List<RefusedCall> refused) {
     static Result empty() {
-      return new Result(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
+      return new Result(
+          new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
     }
   }
 
@@ -66,12 +70,23 @@ final class LibraryTrial {
 
   /** A test that does not build, or that ends the program, costs only itself. */
   Result run(Draft suite) {
+    return run(suite, List.of());
+  }
+
+  /**
+   * The same for a suite with new tests. The result also has the calls that the sandbox refuses.
+   */
+  Result runNew(Draft suite) {
+    return run(suite, List.of(RefusedCall.REPORTING));
+  }
+
+  private Result run(Draft suite, List<String> reporting) {
     Result result = Result.empty();
     Result measured = Result.empty();
     try (var _ = Activity.DELIVERY.start()) {
       context.map(
           List.of(false, true),
-          instrumented -> run(suite, instrumented, instrumented ? measured : result));
+          instrumented -> run(suite, reporting, instrumented, instrumented ? measured : result));
     }
     result.slots.keySet().stream()
         .filter(it -> !measured.slots.containsKey(it))
@@ -84,7 +99,7 @@ final class LibraryTrial {
     return result;
   }
 
-  private Result run(Draft suite, boolean instrumented, Result result) {
+  private Result run(Draft suite, List<String> reporting, boolean instrumented, Result result) {
     SuiteText left = suite.text();
     for (int round = 0; round < MAX_ROUNDS && !left.tests().isEmpty(); round++) {
       List<String> names = List.copyOf(left.tests());
@@ -98,10 +113,16 @@ final class LibraryTrial {
                       .withObjects(
                           instrumented
                               ? library.program().meter(left.words()::contains)
-                              : plainObjects,
+                              : Stream.concat(plainObjects.stream(), reporting.stream()).toList(),
                           instrumented),
                   suite.others())
-              .run(context.layout(), context.whole(), line -> take(line, slots));
+              .run(
+                  context.layout(),
+                  context.whole(),
+                  line ->
+                      RefusedCall.of(line)
+                          .map(result.refused::add)
+                          .orElseGet(() -> take(line, slots)));
       BuildErrors.in(text, outcome.output())
           .forEach(
               (piece, error) ->
