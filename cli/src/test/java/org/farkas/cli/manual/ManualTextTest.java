@@ -29,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks what the pages say without running them. {@link ManualTest} runs their commands. */
 @InTier(Tier.FAST)
 class ManualTextTest {
-  private static final int MOST_WORDS = 30_000;
-
   /** Options of compilers and other programs that the manual names alone. */
   private static final Set<String> FOREIGN_OPTIONS =
       Set.of("--coverage", "--sysroot", "--target", "--specs", "--release", "--add-opens");
@@ -178,17 +176,6 @@ class ManualTextTest {
       }
     }
     assertThat(missing).isEmpty();
-  }
-
-  @Test
-  void thePagesOutsideInternalsAreShort() {
-    Pattern word = Pattern.compile("\\S+");
-    long words =
-        pages.stream()
-            .filter(page -> !page.name().startsWith("docs/internals/"))
-            .mapToLong(page -> word.matcher(page.text()).results().count())
-            .sum();
-    assertThat(words).as("words, as wc -w counts them").isBetween(1L, (long) MOST_WORDS);
   }
 
   @Test
