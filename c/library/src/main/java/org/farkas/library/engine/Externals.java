@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides what happens to the calls that leave a library. Only functions that are known to have no
- * effect outside the process run for real, so a delivered test touches no file or socket.
+ * effect outside the process run for real, so a test needs no file or socket.
  */
 @NullMarked
 public final class Externals {
