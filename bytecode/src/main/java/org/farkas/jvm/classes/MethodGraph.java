@@ -55,6 +55,9 @@ public final class MethodGraph {
   /** Stands for whatever reflection or native code may run. */
   private static final String ANYTHING = "anything";
 
+  /** Stands for what a library other than the JDK may do with an object of any class. */
+  private static final String LIBRARY_CALL = "call of a library";
+
   /** A method that the source has. Its lambdas are a part of it. */
   public record Method(ClassNode owner, MethodNode node, SortedSet<Integer> lines) {
     public String title() {
@@ -341,6 +344,12 @@ public final class MethodGraph {
     if (member.startsWith("getResource") || owner.equals("java/util/ResourceBundle")) {
       use(key, RESOURCES);
     }
+    if (!classes.containsKey(owner)
+        && !owner.startsWith("java/")
+        && member.contains("(")
+        && hasObjects(member.substring(member.indexOf('(')))) {
+      use(key, LIBRARY_CALL);
+    }
     if (REFLECTIVE.matcher(owner + "." + member).matches()) {
       use(key, ANYTHING);
     }
@@ -361,6 +370,16 @@ public final class MethodGraph {
                     .collect(Collectors.joining()));
       }
     }
+  }
+
+  /** Whether the project has code that may find any member by its name. */
+  public boolean usesReflection() {
+    return users.containsKey(ANYTHING);
+  }
+
+  /** Whether its code, or a library such as a JSON mapper, may list the fields of any object. */
+  public boolean exposesFields() {
+    return usesReflection() || users.containsKey(LIBRARY_CALL);
   }
 
   /** The methods, fields, classes and libraries that differ from an earlier version. */

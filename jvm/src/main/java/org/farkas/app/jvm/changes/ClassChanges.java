@@ -27,6 +27,8 @@ public record ClassChanges(
   private static final String CHANGED =
       "its declaration has changed; callers and frameworks may depend on it";
   private static final String REACHED = "it is new, and existing code or a framework may use it";
+  private static final String REFLECTED =
+      "it is renamed or removed, and reflection or a library may use its name";
   private static final String INITIALISER = "<clinit>";
 
   /** The methods that the JDK finds by their names. */
@@ -95,6 +97,10 @@ public record ClassChanges(
                   && (inherited || isFound(was, key, method.node()))
                   && !job.hasRow(it -> it.name().equals(method.title()))) {
                 open(method, "it is removed, and was used without a direct call");
+              } else if (!now.methods.containsKey(key)
+                  && now.usesReflection()
+                  && !job.hasRow(it -> it.name().equals(method.title()))) {
+                open(method, REFLECTED);
               }
             });
   }
@@ -106,6 +112,8 @@ public record ClassChanges(
               .map(it -> !ClassDeclarations.of(it).equals(ClassDeclarations.of(field)))
               .orElse(!ClassDeclarations.isHidden(field))) {
         open(type, "." + field.name, CHANGED);
+      } else if (field(type, field.name).isEmpty() && isVisibleByName(field)) {
+        open(type, "." + field.name, REFLECTED);
       }
     }
     for (FieldNode field : type.fields) {
@@ -115,11 +123,18 @@ public record ClassChanges(
               .anyMatch(it -> (it.access & (Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC)) == 0);
       if (field(old, field.name).isEmpty()
           && (hides
+              || ((field.access & Opcodes.ACC_STATIC) == 0 && isVisibleByName(field))
               || field.name.equals("serialVersionUID")
               || !ClassDeclarations.annotations(field.visibleAnnotations).isEmpty())) {
         open(type, "." + field.name, REACHED);
       }
     }
+  }
+
+  /** No type shows which objects reach reflection, so any of the project may. */
+  private boolean isVisibleByName(FieldNode field) {
+    return (field.access & Opcodes.ACC_SYNTHETIC) == 0
+        && ((field.access & Opcodes.ACC_STATIC) == 0 ? now.exposesFields() : now.usesReflection());
   }
 
   private static boolean isFound(MethodGraph graph, String key, MethodNode method) {
