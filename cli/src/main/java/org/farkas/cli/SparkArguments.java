@@ -41,7 +41,6 @@ final class SparkArguments {
           Options.WITH,
           Options.CLASS_PATH,
           Options.INSTALL,
-          Options.ALLOW_EFFECTS,
           Options.JOBS);
 
   private SparkArguments() {}

@@ -16,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.farkas.jvm.agent.ambient.AmbientReads;
 import org.farkas.jvm.agent.container.Container;
 import org.farkas.jvm.agent.inputs.Printed;
@@ -25,42 +24,49 @@ import org.jspecify.annotations.NullMarked;
 /** The main class of a child JVM. It answers {@link Messages} on its standard streams. */
 @NullMarked
 public final class ChildMain {
-  /** The exit code of a JVM in which earlier runs left too many threads. */
+  /** The exit code of a JVM that earlier runs have spoilt, as by leaving too many threads. */
   public static final int THREADS_EXIT_CODE = 76;
 
-  /** The system property with the folder of a patch that reports {@link AmbientReads}. */
+  /** The system property of a JVM whose JDK is patched to report {@link AmbientReads}. */
   public static final String PATCH_PROPERTY = "farkas.patch";
 
-  /** The system property that makes a search avoid libraries whose initialisers have effects. */
+  /** The system property that makes a search avoid classes whose initialisers have effects. */
   public static final String AVOID_EFFECTS_PROPERTY = "farkas.avoidEffects";
+
+  /** The number of frames that a stack trace has at most. */
+  public static final int MAX_STACK_DEPTH = 128;
 
   private static final int MAX_THREADS = 64;
   private static final long INITIALISER_FUEL = 1_000_000;
 
+  /** Whether the next request needs a new JVM. */
+  private static boolean spoilt;
+
   private ChildMain() {}
 
+  /** The arguments are the name of the supervisor's socket, and further readable paths. */
   public static void main(String[] arguments) {
     DataInputStream in =
         new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in)));
     DataOutputStream out =
         new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
     try {
-      serve(in, out);
+      serve(arguments[0], List.of(arguments[1].split(File.pathSeparator)), in, out);
     } catch (IOException _) {
       Runtime.getRuntime().halt(0); // Farkas has closed the pipe
     }
   }
 
-  private static void serve(DataInputStream in, DataOutputStream out) throws IOException {
+  private static void serve(
+      String supervisor, List<String> ofTools, DataInputStream in, DataOutputStream out)
+      throws IOException {
     Messages.Setup setup = (Messages.Setup) Wire.receive(in);
     List<String> readable = new ArrayList<>(setup.classPath());
-    readable.add(System.getProperty("java.home"));
-    readable.add(System.getProperty("java.home") + "/conf/security");
-    readable.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
-    Optional<String> patch = Optional.ofNullable(System.getProperty(PATCH_PROPERTY));
-    patch.ifPresent(readable::add);
-    Messages.Ready ready =
-        new Messages.Ready(Container.enter(readable, System.getProperty("user.dir")));
+    readable.addAll(ofTools);
+    Messages.Ready ready = new Messages.Ready(Container.enter(readable, supervisor));
+    if (!ready.missingProtection().contains(Container.NOTIFICATIONS)) {
+      Effects.observe();
+    }
     Wire.send(out, ready);
 
     System.setIn(
@@ -73,15 +79,19 @@ public final class ChildMain {
     }
     Watchdog watchdog = new Watchdog(message -> sendLast(out, message));
     Thread.ofPlatform().daemon().start(watchdog);
+    OtherMachine.disguise();
+    Aftermath.begin();
+    boolean patched = Boolean.getBoolean(PATCH_PROPERTY);
     CleanJvm clean = new CleanJvm();
     while (true) {
-      if (patch.isPresent()) {
-        AmbientReads.activate(setup.clockShiftMillis(), SubjectLoader::isOwn);
+      if (patched) {
+        AmbientReads.activate(
+            setup.clockShiftMillis(), SubjectLoader::isOwn, OtherMachine.propertiesOfProject());
       }
       try (SubjectLoader loader = SubjectLoader.next(setup)) {
         setup = serve(setup, loader, watchdog, in, out);
       }
-      if (!clean.restore()) {
+      if (spoilt || !clean.restore()) {
         Runtime.getRuntime().halt(THREADS_EXIT_CODE);
       }
       Wire.send(out, ready);
@@ -113,24 +123,42 @@ public final class ChildMain {
         continue;
       }
       for (Record request : ((Messages.Batch) message).requests()) {
-        if (Thread.activeCount() > MAX_THREADS) {
+        if (spoilt || Thread.activeCount() > MAX_THREADS) {
           out.flush();
           Runtime.getRuntime().halt(THREADS_EXIT_CODE);
         }
         if (request instanceof Variation variation) {
           Wire.send(out, varied.of(variation.request(), variation.millis()));
-          continue;
+        } else if (request instanceof Messages.EndOfSuite end) {
+          Wire.append(out, endSuite(end, setup, watchdog));
+        } else {
+          watchdog.toggle();
+          Messages.Result result =
+              request instanceof Messages.Mutated mutated
+                  ? runMutated(mutated, setup, loader, invoker)
+                  : run(request, setup, loader, invoker).finish();
+          watchdog.toggle();
+          Wire.append(out, result);
         }
-        watchdog.toggle();
-        Messages.Result result =
-            request instanceof Messages.Mutated mutated
-                ? runMutated(mutated, setup, loader, invoker)
-                : run(request, setup, loader, invoker).finish();
-        watchdog.toggle();
-        Wire.append(out, result);
+        // A library may remember the refusal, and hide the attempt of the next test.
+        spoilt |=
+            Effects.takeRefused()
+                && !setup.tests().isEmpty()
+                && !(request instanceof Messages.Mutated);
       }
       out.flush();
     }
+  }
+
+  private static Messages.Result endSuite(
+      Messages.EndOfSuite end, Messages.Setup setup, Watchdog watchdog) {
+    Runner runner = new Runner(setup, end.fuel());
+    Aftermath.collectGarbage();
+    watchdog.toggle();
+    spoilt = Aftermath.ofSuite();
+    Messages.Result result = runner.finish();
+    watchdog.toggle();
+    return result;
   }
 
   private static void sendLast(DataOutputStream out, Messages.Halted message) {

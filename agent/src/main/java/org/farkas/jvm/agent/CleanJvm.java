@@ -14,6 +14,8 @@ import org.jspecify.annotations.NullMarked;
 /** The state of a JVM before any code of the subject has run. Static initialisers may change it. */
 @NullMarked
 final class CleanJvm {
+  /** Half of the usual heap. */
+  private static final long MAX_USED_BYTES = 128 << 20;
 
   private final Properties properties = (Properties) System.getProperties().clone();
   private final Locale locale = Locale.getDefault();
@@ -26,6 +28,7 @@ final class CleanJvm {
   boolean restore() {
     Probes.forget();
     Guards.disownThreads();
+    Aftermath.forget();
     StaticState.forget();
     SubjectLoader.forget();
     MutantSwitch.activate(Messages.Mutated.ORIGINAL);
@@ -46,7 +49,7 @@ final class CleanJvm {
 
   private static boolean isCrowded() {
     Runtime runtime = Runtime.getRuntime();
-    return runtime.totalMemory() - runtime.freeMemory() > runtime.maxMemory() / 2;
+    return runtime.totalMemory() - runtime.freeMemory() > MAX_USED_BYTES;
   }
 
   private static Set<Thread> threads() {

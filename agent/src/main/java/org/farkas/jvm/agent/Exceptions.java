@@ -4,6 +4,7 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -149,6 +150,14 @@ final class Exceptions {
       if (cause instanceof NoClassDefFoundError
           && cause.getCause() instanceof ClassNotFoundException missing) {
         return "needs the class %s, which is not on the class path".formatted(missing.getMessage());
+      }
+      if (cause instanceof NoClassDefFoundError) {
+        // The JVM's message ends with the name of the class.
+        Optional<String> avoided =
+            ToleratedEffects.whyAvoided(message(cause).replaceFirst(".* ", ""));
+        if (avoided.isPresent()) {
+          return avoided.get();
+        }
       }
       if (cause instanceof ExceptionInInitializerError) {
         SubjectLoader.discardLibraries();

@@ -4,20 +4,19 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.farkas.jvm.agent.inputs.TestFiles;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Sees the operands of a call that uses files. The caller hands them over, and takes them back. */
+/**
+ * Stops a run that reads what the sandbox lets it read, but what differs between machines: a file
+ * of the system, or the size or order of a folder. The caller hands over the operands of its call,
+ * and takes them back.
+ */
 @NullMarked
 public final class FileGuard {
   private static final ThreadLocal<List<@Nullable Object>> OPERANDS =
       ThreadLocal.withInitial(ArrayList::new);
-
-  /** Stored suites name these files, which exist nowhere. */
-  private static final Pattern MISSING =
-      Pattern.compile("(.*/)?missing-(file|folder)((?!\\.\\.).)*");
 
   private FileGuard() {}
 
@@ -31,11 +30,11 @@ public final class FileGuard {
   }
 
   /**
-   * Ends the run unless all files of the call are the test's own.
+   * Stops the run unless all files of the call are the test's own.
    *
    * @param method the name of the method; a constructor may take the name of a file first
    */
-  public static void check(String reason, String method) {
+  public static void check(String method) {
     List<@Nullable Object> operands = OPERANDS.get();
     OPERANDS.remove();
     List<Object> files = new ArrayList<>();
@@ -47,27 +46,19 @@ public final class FileGuard {
         files.add(each);
       }
     }
-    boolean reads = reason.equals(StopReasons.FILE_SYSTEM);
-    if (files.isEmpty()
-        ? !reads || operands.getFirst() != null
-        : !files.stream()
-            .allMatch(
-                it ->
-                    TestFiles.holds(it)
-                        || (reads
-                            && (MISSING.matcher(it.toString()).matches()
-                                || SubjectLoader.isResource(it.toString())
-                                || (method.equals("<init>")
-                                    && SubjectLoader.isClassPathEntry(it.toString())))))) {
-      if (reads || !ToleratedEffects.isTestLog(files, method)) {
-        Guards.forbidden(reason);
-      }
-    }
-    // The size of a folder depends on the file system.
-    if ((method.equals("length") || method.equals("size"))
-        && files.stream().anyMatch(it -> new File(it.toString()).isDirectory())) {
-      Guards.forbidden(reason);
+    if (!files.stream().allMatch(it -> isSteady(it.toString(), method))) {
+      Guards.readsFileSystem(/* mayWrite= */ files.stream().anyMatch(Path.class::isInstance));
     }
     OPERANDS.set(operands);
+  }
+
+  private static boolean isSteady(String file, String method) {
+    if (TestFiles.holds(file) || TestFiles.FOLDERS.isUnique(file)) {
+      // The size of a folder depends on the file system.
+      return !(method.matches("length|size") && new File(file).isDirectory());
+    }
+    return Effects.MISSING.matcher(file).matches()
+        || SubjectLoader.isResource(file)
+        || (method.equals("<init>") && SubjectLoader.isClassPathEntry(file));
   }
 }

@@ -3,7 +3,6 @@ package org.farkas.jvm.agent;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.jvm.agent.ambient.DecisionInstrumenter;
@@ -98,37 +97,33 @@ final class GuardInstrumenter extends MethodVisitor {
     super.visitMethodInsn(Opcodes.INVOKESTATIC, GUARDS, name, descriptor, false);
   }
 
-  /** The types of the call's operands are empty if these are not on the stack. */
-  private void refuse(String owner, String name, String descriptor, List<Type> operands) {
-    Optional<String> reason = ForbiddenCalls.reason(owner, name, descriptor);
-    boolean reads = reason.isEmpty() && ForbiddenCalls.readsFiles(owner, name, descriptor);
-    // The container treats attributes, links and renaming otherwise than the user's machine does.
-    boolean writes =
-        reason.equals(Optional.of(StopReasons.FILE)) && !name.matches("set.*|.*Link|renameTo");
-    if ((reads || writes) && !operands.isEmpty()) {
-      GeneratorAdapter code = new GeneratorAdapter(mv, Opcodes.ACC_STATIC, "", "()V");
-      for (Type each : operands.reversed()) {
-        code.valueOf(each);
-        code.visitMethodInsn(
-            Opcodes.INVOKESTATIC, FILE_GUARD, "hold", "(Ljava/lang/Object;)V", false);
-      }
-      code.push(reason.orElse(StopReasons.FILE_SYSTEM));
-      code.push(name);
+  private void refuse(String owner, String name, String descriptor) {
+    ForbiddenCalls.reason(owner, name, descriptor)
+        .ifPresent(
+            reason -> {
+              super.visitLdcInsn(reason);
+              guard("forbidden", "(Ljava/lang/String;)V");
+            });
+  }
+
+  private void checkFiles(String method, List<Type> operands) {
+    GeneratorAdapter code = new GeneratorAdapter(mv, Opcodes.ACC_STATIC, "", "()V");
+    for (Type each : operands.reversed()) {
+      code.valueOf(each);
       code.visitMethodInsn(
-          Opcodes.INVOKESTATIC,
-          FILE_GUARD,
-          "check",
-          "(Ljava/lang/String;Ljava/lang/String;)V",
-          false);
-      for (Type each : operands) {
-        code.visitMethodInsn(
-            Opcodes.INVOKESTATIC, FILE_GUARD, "next", "()Ljava/lang/Object;", false);
-        code.unbox(each);
-      }
-    } else if (reads || reason.isPresent()) {
-      super.visitLdcInsn(reason.orElse(StopReasons.FILE_SYSTEM));
-      guard("forbidden", "(Ljava/lang/String;)V");
+          Opcodes.INVOKESTATIC, FILE_GUARD, "hold", "(Ljava/lang/Object;)V", false);
     }
+    code.push(method);
+    code.visitMethodInsn(Opcodes.INVOKESTATIC, FILE_GUARD, "check", "(Ljava/lang/String;)V", false);
+    for (Type each : operands) {
+      code.visitMethodInsn(Opcodes.INVOKESTATIC, FILE_GUARD, "next", "()Ljava/lang/Object;", false);
+      code.unbox(each);
+    }
+  }
+
+  @Override
+  public void visitLineNumber(int line, Label start) {
+    super.visitLineNumber(OtherMachine.shifted(line), start);
   }
 
   @Override
@@ -168,8 +163,12 @@ final class GuardInstrumenter extends MethodVisitor {
       guard("thrown", "(Ljava/lang/Throwable;)V");
     } else if (opcode == Opcodes.BASTORE) {
       afterLoad = beforeProbe;
-    } else if (opcode == Opcodes.RETURN && initialiser && own) {
-      tellStaticState("afterInitialiser", className);
+    } else if (opcode == Opcodes.RETURN && initialiser) {
+      super.visitLdcInsn(className.replace('/', '.'));
+      guard("initialised", "(Ljava/lang/String;)V");
+      if (own) {
+        tellStaticState("afterInitialiser", className);
+      }
     }
     super.visitInsn(opcode);
   }
@@ -218,10 +217,7 @@ final class GuardInstrumenter extends MethodVisitor {
       String name, String descriptor, Handle bootstrap, Object... arguments) {
     for (int i = 0; i < arguments.length; i++) {
       if (arguments[i] instanceof Handle method) {
-        // A library may keep a way to ask for the address of this machine, as Commons Text does.
-        if (own || !method.getName().equals("getLocalHost")) {
-          refuse(method.getOwner(), method.getName(), method.getDesc(), List.of());
-        }
+        refuse(method.getOwner(), method.getName(), method.getDesc());
         if (isClock(method.getOwner(), method.getName())) {
           arguments[i] = new Handle(method.getTag(), AMBIENT_READS, method.getName(), "()J", false);
         }
@@ -240,7 +236,10 @@ final class GuardInstrumenter extends MethodVisitor {
       if (receiver) {
         operands.addFirst(Type.getObjectType(opcode == Opcodes.INVOKESPECIAL ? className : owner));
       }
-      refuse(owner, name, descriptor, operands);
+      refuse(owner, name, descriptor);
+      if (ForbiddenCalls.readsFiles(owner, name, descriptor) && !operands.isEmpty()) {
+        checkFiles(name, operands);
+      }
       Futures.pendingAfter(owner, name)
           .filter(_ -> own && !initialiser)
           .ifPresent(this::setPending);
@@ -259,12 +258,6 @@ final class GuardInstrumenter extends MethodVisitor {
       super.visitInsn(Opcodes.DUP);
       super.visitMethodInsn(
           Opcodes.INVOKESTATIC, RUN_THREADS, "starts", "(Ljava/lang/Object;)V", false);
-    }
-    if (owner.equals("java/net/URL")
-        && descriptor.startsWith("()")
-        && name.matches("open.*|getContent")) {
-      super.visitInsn(Opcodes.DUP);
-      guard("open", "(Ljava/net/URL;)V");
     }
     super.visitMethodInsn(
         opcode, isClock(owner, name) ? AMBIENT_READS : owner, name, descriptor, onInterface);

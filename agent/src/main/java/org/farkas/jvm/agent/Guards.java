@@ -1,19 +1,15 @@
 package org.farkas.jvm.agent;
 
 import java.io.InputStream;
-import java.net.URL;
-import java.util.regex.Pattern;
-import org.farkas.jvm.agent.ambient.AmbientReads;
+import java.util.Optional;
 import org.farkas.jvm.agent.ambient.Decisions;
-import org.farkas.jvm.agent.container.Container;
 import org.farkas.jvm.agent.inputs.ThreadPace;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hooks that {@link GuardInstrumenter} puts into all classes of the subject. They end a run that
- * loops, allocates too much or has effects outside the test. The {@link Container} stops what they
- * miss.
+ * loops, allocates too much, or has {@link Effects} outside the test.
  */
 @NullMarked
 @SuppressWarnings({"StaticAssignmentOfThrowable", "ReferenceEquality"}) // it tracks one exception
@@ -24,16 +20,6 @@ public final class Guards {
   private static final int MAX_REFILLS = 300;
 
   private static final int ELEMENTS_PER_TICK = 8;
-
-  /** The first request for a logger configures its library, also outside a static initialiser. */
-  private static final Pattern LOGGER_FACTORY =
-      Pattern.compile(
-          "org\\.(slf4j\\.LoggerFactory|apache\\.[\\w.]+\\.Log(Manager|Factory))\\.getLog(ger)?");
-
-  /** Where Logback and Log4j write a message, and may roll their files over. */
-  private static final Pattern APPENDER =
-      Pattern.compile(
-          "(ch\\.qos\\.logback|org\\.apache\\.(logging\\.)?log4j)\\..*\\.(doAppend|callAppenders?)");
 
   private static final StackWalker STACK = StackWalker.getInstance();
 
@@ -81,10 +67,13 @@ public final class Guards {
     return thrown == lastThrown;
   }
 
+  /** The first reason counts, except that a look-up often precedes an action that says more. */
   static void markStopped(String reason) {
     if (stopped == null) {
       stopped = reason;
       ticksAtStop = portion - Math.max(0, fuel);
+    } else if (stopped.equals(StopReasons.FILE_SYSTEM) && StopReasons.OUTSIDE.contains(reason)) {
+      stopped = reason;
     }
     fuel = 0;
   }
@@ -139,24 +128,36 @@ public final class Guards {
     fuel -= Math.max(0, length) / ELEMENTS_PER_TICK;
   }
 
-  /**
-   * Static initialisers may go on, and so may a logger with its files: every user of the class runs
-   * them too.
-   */
+  /** Called before one of the {@link ForbiddenCalls}. */
   public static void forbidden(String reason) {
-    boolean files = reason.equals(StopReasons.FILE) || reason.equals(StopReasons.FILE_SYSTEM);
-    if (reason.equals(StopReasons.EXIT)
-        || !(inStaticInitialiser() || isIn(LOGGER_FACTORY) || (files && isIn(APPENDER)))) {
+    if (reason.equals(StopReasons.EXIT) || !isTolerated(reason)) {
       throw stop(reason);
     }
-    if (ToleratedEffects.isAvoided(reason)) {
-      // A library may catch this, and hide the effect from the next test that the oracle runs.
-      if (AmbientReads.isActive()) {
-        SubjectLoader.discardLibraries();
+  }
+
+  /** A call that may write goes on if the sandbox sees it, which then names its real effect. */
+  static void readsFileSystem(boolean mayWrite) {
+    if (!isTolerated(StopReasons.FILE_SYSTEM)) {
+      Stop stop = stop(StopReasons.FILE_SYSTEM);
+      if (!mayWrite || !Effects.areObserved()) {
+        throw stop;
       }
-      throw stop(reason);
     }
-    ToleratedEffects.add(reason);
+  }
+
+  private static boolean isTolerated(String reason) {
+    return ToleratedEffects.tolerates(reason, Optional.empty(), Callers.current());
+  }
+
+  /**
+   * Called before a static initialiser returns. If it fails, the JVM refuses each use of its class.
+   */
+  public static void initialised(String className) {
+    Aftermath.keepAll();
+    Optional<String> reason = ToleratedEffects.whyAvoided(className);
+    if (reason.isPresent()) {
+      throw stop(reason.get());
+    }
   }
 
   /** Standard input for candidates. Under Surefire, a test that reads it would wait for ever. */
@@ -169,20 +170,6 @@ public final class Guards {
     @Override
     public int read(byte[] bytes, int offset, int length) {
       return read();
-    }
-  }
-
-  private static boolean isIn(Pattern method) {
-    return STACK.walk(
-        frames ->
-            frames.anyMatch(
-                each ->
-                    method.matcher(each.getClassName() + "." + each.getMethodName()).matches()));
-  }
-
-  public static void open(@Nullable URL url) {
-    if (url != null && !url.toString().matches("(jar:)?(file:(?!//[^/])|jrt:).*")) {
-      forbidden(StopReasons.NETWORK);
     }
   }
 

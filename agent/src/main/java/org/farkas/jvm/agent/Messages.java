@@ -100,6 +100,9 @@ public final class Messages {
   /** Runs a method of a compiled test class. */
   public record RunTest(String className, String method, long fuel) {}
 
+  /** Runs what the tests so far have left for the end of the process. */
+  public record EndOfSuite(long fuel) {}
+
   /** The edges whose distances are reported from now on. There is no answer. */
   public record Wanted(BitSet edges) {}
 

@@ -46,6 +46,7 @@ final class Runner {
 
   private int completed;
   private boolean observed;
+  private boolean compiled;
   private End end = End.RETURNED;
   private String detail = "";
   private String printed = "";
@@ -53,6 +54,7 @@ final class Runner {
 
   Runner(Messages.Setup setup, long fuel) {
     this.setup = setup;
+    Effects.beginRun();
     Guards.begin(fuel);
   }
 
@@ -164,6 +166,7 @@ final class Runner {
    * methods.
    */
   void test(Messages.RunTest test, SubjectLoader loader) {
+    compiled = true;
     attempt(
         () -> {
           Class<?> type = loader.loadClass(test.className());
@@ -206,17 +209,21 @@ final class Runner {
     if (Futures.takePending() && observed && detail.isEmpty()) {
       detail = Futures.PENDING;
     }
-    String stopped = Guards.stopped();
     long ticks = earlierTicks + Guards.ticks();
     BitSet probes = Probes.take(setup.probeOffsets());
     BitSet faults = Faults.take();
     List<Messages.Comparison> comparisons = Distances.takeComparisons();
     List<Object> seen = new ArrayList<>(Distances.takeSeen());
     patterns.forEach(each -> seen.add(new Snapshot(Snapshot.Form.TEXT, each)));
+    Aftermath.ofRun(compiled, Futures.handedOver() > earlierHandOvers ? 0 : lastThreadId);
+    Effects.checkTemporaryFiles();
+    String stopped = Guards.stopped();
+    var _ = Futures.takePending();
     RunThreads.shutDown();
     TestFiles.delete();
     ClassFakes.close();
     Distances.takeComparisons();
+    Distances.takeSeen();
     Guards.begin(Integer.MAX_VALUE);
     resets.forEach(each -> attempt(() -> invoke(each, null)));
     List<String> staticWrites = StaticState.restore();

@@ -10,6 +10,15 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record SideEffect(String actor, String action) {
+  static final String LOGGER = "a logger";
+
+  /**
+   * Whether new tests must do without it. No test can avoid a logger, and a setting harms no file.
+   */
+  public boolean isAvoidable() {
+    return !actor.equals(LOGGER) && !action.equals(StopReasons.SETTINGS);
+  }
+
   @Override
   public String toString() {
     return actor + " " + action;

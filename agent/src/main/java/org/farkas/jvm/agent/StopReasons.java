@@ -1,5 +1,6 @@
 package org.farkas.jvm.agent;
 
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** What a stopped run did. Each completes the sentence "The code ...". */
@@ -19,6 +20,15 @@ public final class StopReasons {
   public static final String INPUT = "reads standard input";
   public static final String PROCESS = "starts a process";
   public static final String SETTINGS = "changes a setting of the JVM";
+
+  public static final String SYSTEM_CALL = "makes a system call that the sandbox refuses";
+
+  /** What the sandbox keeps from happening here, and nothing does in the user's build. */
+  public static final Set<String> OUTSIDE =
+      Set.of(FILE, FILE_SYSTEM, NETWORK, PROCESS, SYSTEM_CALL);
+
+  /** The name of its class and its effect follow. */
+  public static final String AVOIDED = "needs the static initialiser of ";
 
   /** The name of the setter follows. */
   public static final String SLOW_SETTER = "runs too long in ";

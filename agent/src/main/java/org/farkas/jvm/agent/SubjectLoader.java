@@ -44,6 +44,7 @@ final class SubjectLoader extends URLClassLoader {
   /** The same for the class path, which stays the same in a JVM. */
   private static final Map<String, byte[]> GUARDED = new ConcurrentHashMap<>();
 
+  private static final Set<String> OWN_NAMES = ConcurrentHashMap.newKeySet();
   private static final Map<String, Optional<URL>> FILES = new ConcurrentHashMap<>();
   private static final @Nullable String OWN_JARS = System.getProperty(PortableRunner.OWN_JARS);
 
@@ -203,6 +204,7 @@ final class SubjectLoader extends URLClassLoader {
       String name, Supplier<byte[]> bytes, boolean own, Map<String, byte[]> known) {
     if (own) {
       ownClasses.add(name);
+      OWN_NAMES.add(name);
     }
     boolean decisions = own && AmbientReads.isActive() && !setup.tests().containsKey(name);
     return define(
@@ -222,6 +224,11 @@ final class SubjectLoader extends URLClassLoader {
   static boolean isOwn(Class<?> type) {
     return type.getClassLoader() instanceof SubjectLoader loader
         && loader.ownClasses.contains(type.getName());
+  }
+
+  /** The same for a class that any loader has defined under this name. */
+  static boolean isOwn(String className) {
+    return OWN_NAMES.contains(className);
   }
 
   private static @Nullable URL fileOf(String name) {

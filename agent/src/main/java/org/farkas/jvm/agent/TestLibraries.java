@@ -48,6 +48,10 @@ public final class TestLibraries extends URLClassLoader {
     return PACKAGES.stream().filter(each -> !topClass.startsWith(each)).toList();
   }
 
+  static boolean holds(String className) {
+    return PACKAGES.stream().anyMatch(className::startsWith) && !SubjectLoader.isOwn(className);
+  }
+
   /** Called by the JVM if the tests use Mockito. */
   public static void premain(@Nullable String options, Instrumentation given) {
     instrumentation = given;

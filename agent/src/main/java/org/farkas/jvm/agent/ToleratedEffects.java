@@ -1,17 +1,19 @@
 package org.farkas.jvm.agent;
 
-import java.io.File;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.farkas.jvm.agent.container.Attempt;
+import org.farkas.jvm.agent.container.JvmFolders;
+import org.farkas.jvm.agent.inputs.TestFiles;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Records the calls that the {@link Guards} let pass in static initialisers and loggers. The
+ * Records the effects of static initialisers and loggers, which happen only once in a JVM. The
  * container makes them harmless here, but nothing does in the user's build.
  */
 @NullMarked
@@ -30,34 +32,79 @@ final class ToleratedEffects {
           "log4j2.properties",
           "log4j2.xml");
 
+  /** The first request for a logger configures its library, also outside a static initialiser. */
+  private static final Pattern LOGGER_FACTORY =
+      Pattern.compile(
+          "org\\.(slf4j\\.LoggerFactory|apache\\.[\\w.]+\\.Log(Manager|Factory))\\.getLog(ger)?");
+
+  /** Where Logback and Log4j write a message, and may roll their files over. */
+  private static final Pattern APPENDER =
+      Pattern.compile(
+          "(ch\\.qos\\.logback|org\\.apache\\.(logging\\.)?log4j)\\..*\\.(doAppend|callAppenders?)");
+
   /** The methods in which a logging library reads its configuration, or writes a message. */
   private static final Pattern LOGGING =
       Pattern.compile("getLog(ger)?|<clinit>|doAppend|callAppenders?");
 
-  private static final StackWalker STACK =
-      StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+  private static final boolean AVOIDS = Boolean.getBoolean(ChildMain.AVOID_EFFECTS_PROPERTY);
+
   private static final Set<SideEffect> SEEN = new LinkedHashSet<>();
 
-  private static final Set<String> AVOIDED =
-      Boolean.getBoolean(ChildMain.AVOID_EFFECTS_PROPERTY)
-          ? Set.of(StopReasons.FILE, StopReasons.NETWORK, StopReasons.PROCESS)
-          : Set.of();
+  /** By name, the classes whose initialisers must fail, so that no candidate can use them. */
+  private static final Map<String, String> AVOIDED = new ConcurrentHashMap<>();
 
   private ToleratedEffects() {}
 
   /**
-   * Whether the run must stop, because one such test would keep a whole suite from being installed.
-   * No test can avoid a logger, or an initialiser of the project.
+   * Whether an initialiser or a logger acts, so that it may go on.
+   *
+   * @param attempt empty for an action that a guard has noticed
    */
-  static boolean isAvoided(String reason) {
-    return AVOIDED.contains(reason)
-        && STACK.walk(
-            frames ->
-                frames.noneMatch(
-                    it ->
-                        LOGGER.matcher(it.getClassName()).matches()
-                            || (it.getMethodName().equals("<clinit>")
-                                && SubjectLoader.isOwn(it.getDeclaringClass()))));
+  static boolean tolerates(String action, Optional<Attempt> attempt, Callers callers) {
+    Optional<StackTraceElement> initialiser = callers.initialiser();
+    boolean files = action.equals(StopReasons.FILE) || action.equals(StopReasons.FILE_SYSTEM);
+    if (initialiser.isEmpty()
+        && !callers.has(LOGGER_FACTORY)
+        && !(files && callers.has(APPENDER))) {
+      return false;
+    }
+    List<String> ofLogger =
+        callers.frames().stream()
+            .takeWhile(it -> !(Callers.isInitialiser(it) && Callers.isOwn(it)))
+            .filter(it -> LOGGER.matcher(it.getClassName()).matches())
+            .map(StackTraceElement::getMethodName)
+            .toList();
+    if (!ofLogger.isEmpty() || initialiser.isEmpty()) {
+      if (countsForLogger(action, attempt, callers, ofLogger)) {
+        add(new SideEffect(SideEffect.LOGGER, action));
+      }
+    } else if (countsForInitialiser(action, attempt, initialiser.get())) {
+      String className = initialiser.get().getClassName();
+      SideEffect effect = new SideEffect("the static initialiser of " + className, action);
+      add(effect);
+      if (AVOIDS && effect.isAvoidable()) {
+        avoid("%s%s, and that %s".formatted(StopReasons.AVOIDED, className, action), callers);
+      }
+    }
+    return true;
+  }
+
+  private static boolean countsForLogger(
+      String action, Optional<Attempt> attempt, Callers callers, List<String> methods) {
+    return switch (action) {
+      case StopReasons.FILE_SYSTEM, StopReasons.SETTINGS -> false;
+      case StopReasons.NETWORK -> methods.stream().noneMatch(it -> it.startsWith("getLocalHost"));
+      case StopReasons.FILE -> attempt.filter(it -> isTestLog(it.path(), callers)).isEmpty();
+      default -> true;
+    };
+  }
+
+  /** Libraries may read their configuration, and change settings. */
+  private static boolean countsForInitialiser(
+      String action, Optional<Attempt> attempt, StackTraceElement initialiser) {
+    return Callers.isOwn(initialiser)
+        || attempt.filter(it -> it.kind() == Attempt.Kind.INSPECT).isPresent()
+        || !(action.equals(StopReasons.FILE_SYSTEM) || action.equals(StopReasons.SETTINGS));
   }
 
   /**
@@ -65,63 +112,34 @@ final class ToleratedEffects {
    * below the working folder. That is an effect of the project's test set-up, which its own tests
    * have too.
    */
-  static boolean isTestLog(List<Object> files, String method) {
-    // Here the home folder is the working folder too, so only a relative name shows that a file is
-    // in the project. Its folder may have an absolute name, because the file itself is judged next.
-    boolean makesFolder = method.matches("mkdirs?|createDirector(y|ies)");
-    return !files.isEmpty()
-        && files.stream()
-            .map(it -> new File(it.toString()))
-            .allMatch(it -> isInWorkingFolder(it, makesFolder))
-        && STACK.walk(
-            frames ->
-                frames
-                    .takeWhile(it -> !SubjectLoader.isOwn(it.getDeclaringClass()))
-                    .filter(it -> LOGGER.matcher(it.getClassName()).matches())
-                    .anyMatch(it -> LOGGING.matcher(it.getMethodName()).matches()))
+  private static boolean isTestLog(String path, Callers callers) {
+    return JvmFolders.isIn(TestFiles.FOLDERS.working(), path)
+        && callers.frames().stream()
+            .takeWhile(it -> !Callers.isOwn(it))
+            .filter(it -> LOGGER.matcher(it.getClassName()).matches())
+            .anyMatch(it -> LOGGING.matcher(it.getMethodName()).matches())
         && LOG_CONFIGURATIONS.stream().anyMatch(SubjectLoader::isTestResource);
   }
 
-  private static boolean isInWorkingFolder(File file, boolean mayBeAbsolute) {
-    String working = new File("").getAbsolutePath() + "/";
-    return !file.getPath().contains("..")
-        && (!file.isAbsolute() || (mayBeAbsolute && (file.getPath() + "/").startsWith(working)));
+  /** A look-up often precedes a change, which then says more. */
+  private static void avoid(String reason, Callers callers) {
+    callers.frames().stream()
+        .filter(Callers::isInitialiser)
+        .forEach(
+            it ->
+                AVOIDED.merge(
+                    it.getClassName(),
+                    reason,
+                    (old, later) -> old.endsWith(StopReasons.FILE_SYSTEM) ? later : old));
   }
 
-  /**
-   * Libraries may read their configuration. A read by the project counts, because outside the
-   * container it finds files, which the code may go on to delete.
-   */
-  static synchronized void add(String reason) {
-    List<StackWalker.StackFrame> frames = STACK.walk(Stream::toList);
-    Predicate<StackWalker.StackFrame> initialises = it -> it.getMethodName().equals("<clinit>");
-    Optional<StackWalker.StackFrame> initialiser = frames.stream().filter(initialises).findFirst();
-    List<String> ofLogger =
-        frames.stream()
-            .takeWhile(initialises.negate())
-            .filter(it -> LOGGER.matcher(it.getClassName()).matches())
-            .map(StackWalker.StackFrame::getMethodName)
-            .toList();
-    boolean counts =
-        switch (reason) {
-          case StopReasons.FILE_SYSTEM, StopReasons.SETTINGS ->
-              ofLogger.isEmpty()
-                  && initialiser
-                      .filter(it -> SubjectLoader.isOwn(it.getDeclaringClass()))
-                      .isPresent();
-          case StopReasons.NETWORK ->
-              ofLogger.stream().noneMatch(it -> it.startsWith("getLocalHost"));
-          default -> true;
-        };
-    if (counts) {
-      SEEN.add(
-          new SideEffect(
-              initialiser
-                  .filter(_ -> ofLogger.isEmpty())
-                  .map(it -> "the static initialiser of " + it.getClassName())
-                  .orElse("a logger"),
-              reason));
-    }
+  /** Why the initialiser of a class must fail, as one of the {@link StopReasons}. */
+  static Optional<String> whyAvoided(String className) {
+    return Optional.ofNullable(AVOIDED.get(className));
+  }
+
+  private static synchronized void add(SideEffect effect) {
+    SEEN.add(effect);
   }
 
   /** Those since the last call. */

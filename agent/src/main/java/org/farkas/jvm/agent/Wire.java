@@ -51,7 +51,8 @@ public final class Wire {
           Messages.Halted.class,
           Variation.class,
           Variation.Outcome.class,
-          SideEffect.class);
+          SideEffect.class,
+          Messages.EndOfSuite.class);
 
   private static final RecordComponent[][] COMPONENTS = new RecordComponent[TYPES.size()][];
   private static final Constructor<?>[] CONSTRUCTORS = new Constructor<?>[TYPES.size()];

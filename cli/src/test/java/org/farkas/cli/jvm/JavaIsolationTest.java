@@ -78,7 +78,7 @@ class JavaIsolationTest extends JavaFixture {
                 "reads the file system",
                 "reads the file system"),
             (reason, expected) -> assertThat(reason).contains(expected));
-    assertThat(tests("Wild", "Test")).contains("\"refused refused refused \"");
+    assertThat(tests("Wild", "Test")).doesNotContain("hidden(");
   }
 
   @Test

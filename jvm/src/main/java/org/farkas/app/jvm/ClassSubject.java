@@ -388,6 +388,7 @@ final class ClassSubject implements Subject, JobOptions {
         .filter(each -> !each.isEmpty())
         .ifPresent(
             each -> user.note("the code under test runs without " + String.join(", ", each)));
+    subject.launcher().assumptions().forEach(user::note);
     Report.Header header =
         new Report.Header(
             Version.text(),

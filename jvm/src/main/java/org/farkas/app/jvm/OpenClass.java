@@ -52,7 +52,7 @@ record OpenClass(
             options.fixtures());
     // Identity hash codes depend on what a JVM has run before.
     open.launcher.use(options.work().deterministic() ? WarmTools.NONE : code.tools);
-    open.launcher.avoidEffects(options.install() && !options.allowsEffects());
+    open.launcher.avoidEffects(!options.allowsEffects());
     return open;
   }
 

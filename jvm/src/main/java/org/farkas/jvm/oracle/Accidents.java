@@ -2,6 +2,7 @@ package org.farkas.jvm.oracle;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +62,7 @@ public final class Accidents {
   private final boolean readsClock;
   private final boolean approximates;
 
-  /** The entries of the class path, which lie elsewhere in another checkout. */
+  /** The JDK and the entries of the class path, which lie elsewhere on another machine. */
   private final List<String> places;
 
   private final Map<String, List<String>> textsByClass = new HashMap<>();
@@ -74,7 +75,9 @@ public final class Accidents {
             .map(each -> each.owner() + "." + each.name() + each.descriptor())
             .toList();
     this.places =
-        catalog.unit().classPath().entries().stream()
+        Stream.concat(
+                catalog.unit().classPath().entries().stream(),
+                Stream.of(Path.of(System.getProperty("java.home"))))
             .map(it -> it.toAbsolutePath().toString())
             .toList();
     this.readsClock = calls.stream().anyMatch(CLOCK.asMatchPredicate());

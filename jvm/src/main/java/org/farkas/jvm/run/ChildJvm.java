@@ -20,6 +20,7 @@ import org.farkas.jvm.agent.ChildMain;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.End;
 import org.farkas.jvm.agent.Messages.Result;
+import org.farkas.jvm.agent.SideEffect;
 import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.agent.Variation;
 import org.farkas.jvm.agent.Watchdog;
@@ -58,6 +59,7 @@ public final class ChildJvm implements AutoCloseable {
 
   private static final class Connection implements Closeable {
     final Process process;
+    final Supervisor supervisor;
     final DataInputStream in;
     final DataOutputStream out;
 
@@ -69,8 +71,9 @@ public final class ChildJvm implements AutoCloseable {
     boolean prepared;
     @Nullable Result halted;
 
-    Connection(Process process) {
-      this.process = process;
+    Connection(Launcher.Started started) {
+      this.process = started.process();
+      this.supervisor = started.supervisor();
       this.in = new DataInputStream(process.getInputStream());
       this.out = new DataOutputStream(process.getOutputStream());
       Thread.ofVirtual().start(this::watch);
@@ -155,6 +158,20 @@ public final class ChildJvm implements AutoCloseable {
   /** Runs a {@link Messages.Run} or a {@link Messages.RunTest}. */
   public Result run(Record request) {
     return runSome(List.of(request)).getFirst();
+  }
+
+  /**
+   * Runs what the compiled tests so far have left for the end of their process, such as shutdown
+   * hooks and cleaners. Returns the effects of that work.
+   */
+  public List<SideEffect> endSuite(long fuel) {
+    Result result = send(List.of(new Messages.EndOfSuite(fuel))).getFirst();
+    deaths.remove(new Messages.EndOfSuite(fuel));
+    List<SideEffect> effects = new ArrayList<>(result.toleratedEffects());
+    if (result.end() != End.RETURNED) {
+      effects.add(new SideEffect("work that is left after the tests", result.detail()));
+    }
+    return effects;
   }
 
   /** Runs all requests, in as many JVMs as it takes. */
@@ -266,7 +283,7 @@ public final class ChildJvm implements AutoCloseable {
       return;
     }
     try {
-      launcher.check(connection.ask(setup, Messages.Ready.class));
+      launcher.check(connection.ask(setup, Messages.Ready.class), connection.supervisor);
     } catch (IOException _) {
       if (connection.used) {
         restart();

@@ -2,6 +2,7 @@ package org.farkas.jvm.run;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The surroundings of a child JVM. What a delivered test asserts holds in all of them. */
@@ -14,11 +15,13 @@ public enum Environment {
    * see {@link ChildJvm#vary}.
    */
   WEST("Pacific/Honolulu", "de", "DE", Duration.parse("P403DT7H23M31.5S").toMillis()),
-  /** The east, with fixed hash codes of enum constants. Stored suites need not pass in it. */
+  /** The east, on a small machine. Stored suites need not pass in it, or in those that follow. */
+  SMALL(EAST.timeZone, EAST.language, EAST.country, EAST.clockShiftMillis),
+  /** The same, with fixed hash codes of enum constants. */
   HASHED(EAST.timeZone, EAST.language, EAST.country, EAST.clockShiftMillis),
   /**
-   * The west, with those hash codes and hash tables in reverse order. Its locale is one that code
-   * hardly names, so that a named one can be told from the default.
+   * The west, on a large machine, with those hash codes and hash tables in reverse order. Its
+   * locale is one that code hardly names, so that a named one can be told from the default.
    */
   REHASHED(WEST.timeZone, WEST.language, "LU", WEST.clockShiftMillis);
 
@@ -41,10 +44,19 @@ public enum Environment {
   /** A JVM with any of them starts more slowly. */
   List<JdkPatch> patches() {
     return switch (this) {
-      case SEARCH, EAST -> List.of();
+      case SEARCH, EAST, SMALL -> List.of();
       case WEST -> List.of(JdkPatch.AMBIENT_READS);
       case HASHED -> List.of(JdkPatch.ENUM_HASHES);
       case REHASHED -> List.of(JdkPatch.values());
+    };
+  }
+
+  /** Empty for the machine that runs Farkas. */
+  Optional<SimulatedMachine> machine() {
+    return switch (this) {
+      case SEARCH, EAST, WEST -> Optional.empty();
+      case SMALL, HASHED -> Optional.of(SimulatedMachine.SMALL);
+      case REHASHED -> Optional.of(SimulatedMachine.LARGE);
     };
   }
 

@@ -2,13 +2,18 @@ package org.farkas.jvm.run;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,6 +30,9 @@ public record Jdk(int release, Optional<Path> home) {
   /** Where package managers, SDKMAN, IntelliJ and Gradle put JDKs; relative to the home folder. */
   private static final List<String> FOLDERS =
       List.of("/usr/lib/jvm", "/usr/java", ".sdkman/candidates/java", ".jdks", ".gradle/jdks");
+
+  private static final int MAX_LINK_DEPTH = 5;
+  private static final Map<Path, List<Path>> FILES = new ConcurrentHashMap<>();
 
   /** The one that runs Farkas. */
   public static Jdk own() {
@@ -69,6 +77,28 @@ public record Jdk(int release, Optional<Path> home) {
     } catch (IOException _) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * What a JVM must be able to read of the JDK in a folder. Debian links its settings to {@code
+   * /etc}, and conda keeps its libraries beside it.
+   */
+  static List<Path> filesOf(Path home) {
+    return FILES.computeIfAbsent(home, Jdk::findFiles);
+  }
+
+  private static List<Path> findFiles(Path home) {
+    List<Path> paths = new ArrayList<>(List.of(home));
+    if (home.endsWith("lib/jvm")) {
+      paths.add(home.resolve("..").normalize());
+    }
+    try (Stream<Path> links =
+        Files.find(home, MAX_LINK_DEPTH, (_, facts) -> facts.isSymbolicLink())) {
+      links.filter(each -> !each.startsWith(home.resolve("legal"))).forEach(paths::add);
+    } catch (IOException | UncheckedIOException e) {
+      DebugLog.failure("cannot list the JDK in " + home, e);
+    }
+    return List.copyOf(paths);
   }
 
   /** Whether it may compute other values than the JDK that runs Farkas. */

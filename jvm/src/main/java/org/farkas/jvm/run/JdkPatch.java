@@ -124,7 +124,7 @@ enum JdkPatch {
     List<String> options = new ArrayList<>(List.of("--patch-module=java.base=" + folder));
     if (patches.contains(AMBIENT_READS)) {
       options.add("--add-exports=java.base/" + JdkHook.class.getPackageName() + "=ALL-UNNAMED");
-      options.add("-D" + ChildMain.PATCH_PROPERTY + "=" + folder);
+      options.add("-D" + ChildMain.PATCH_PROPERTY + "=true");
     }
     return options;
   }

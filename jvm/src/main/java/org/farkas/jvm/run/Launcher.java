@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -19,11 +20,13 @@ import org.farkas.base.OwnSession;
 import org.farkas.jvm.agent.ChildMain;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.TestLibraries;
+import org.farkas.jvm.agent.container.Container;
+import org.farkas.jvm.agent.container.JvmFolders;
 import org.farkas.jvm.agent.container.PortableRunner;
 import org.farkas.jvm.classes.ClassUnit;
 import org.jspecify.annotations.NullMarked;
 
-/** Starts the child JVMs of one unit, each in an empty folder of its own. */
+/** Starts the child JVMs of one unit, each with empty folders of its own. */
 @NullMarked
 public final class Launcher {
   private static final List<String> OPTIONS =
@@ -33,7 +36,7 @@ public final class Launcher {
           "-XX:TieredStopAtLevel=1",
           "-XX:-UsePerfData",
           "-XX:-OmitStackTraceInFastThrow",
-          "-XX:MaxJavaStackTraceDepth=128",
+          "-XX:MaxJavaStackTraceDepth=" + ChildMain.MAX_STACK_DEPTH,
           "-XX:+SuppressFatalErrorMessage",
           "-XX:+DisableAttachMechanism",
           "-Djava.awt.headless=true");
@@ -42,7 +45,6 @@ public final class Launcher {
       List.of(
           "-Xlog:disable",
           "-XX:-CreateCoredumpOnCrash",
-          "--finalization=disabled",
           "--enable-native-access=ALL-UNNAMED",
           "-Djdk.reflect.useNativeAccessorOnly=true");
 
@@ -56,13 +58,16 @@ public final class Launcher {
   private static final String ONE_LOG_CONTEXT =
       "-DLog4jContextSelector=org.apache.logging.log4j.core.selector.BasicContextSelector";
 
+  /** The hook would end Log4j with each suite, and the next one would need a new JVM. */
+  private static final String NO_LOG_HOOK = "-Dlog4j.shutdownHookEnabled=false";
+
   private final ClassUnit unit;
   private final Path scratch;
   private final boolean exceptions;
   private final boolean allowUncontained;
   private final TestPlatform platform;
   private WarmTools tools = WarmTools.NONE;
-  private boolean avoidsEffects;
+  private boolean avoidsEffects = true;
   private volatile List<String> missingProtection = List.of();
 
   /** For code without a build of its own. */
@@ -89,16 +94,20 @@ public final class Launcher {
     tools = shared;
   }
 
-  /** Says whether a candidate stops if it makes a library's initialiser act outside the sandbox. */
+  /** Says whether new tests must do without static initialisers that act outside the sandbox. */
   public void avoidEffects(boolean avoid) {
     avoidsEffects = avoid;
   }
 
+  public boolean avoidsEffects() {
+    return avoidsEffects;
+  }
+
   /** The same with new JVMs; empty if this one has no others. */
   public Optional<Launcher> cold() {
-    return tools.equals(WarmTools.NONE)
-        ? Optional.empty()
-        : Optional.of(new Launcher(unit, exceptions, scratch, allowUncontained, platform));
+    Launcher launcher = new Launcher(unit, exceptions, scratch, allowUncontained, platform);
+    launcher.avoidEffects(avoidsEffects);
+    return Optional.of(launcher).filter(_ -> !tools.equals(WarmTools.NONE));
   }
 
   /** The same for the candidates of another class on its class path. */
@@ -130,6 +139,7 @@ public final class Launcher {
         environment,
         unit.classPath().entries(),
         platform,
+        avoidsEffects,
         libraries(tests),
         sharing(),
         TestLibraries.packagesFor(unit.name()));
@@ -177,6 +187,30 @@ public final class Launcher {
         && (jdk.release() >= 17 || junit == JUnit.JUNIT4 || junit.isOn(unit.classPath()));
   }
 
+  /** The release of the project's JDK, if that is another one and the tests cannot run on it. */
+  public OptionalInt missingJdk() {
+    return platform.jdk().isOther() && !usesProjectJdk(platform.junit())
+        ? OptionalInt.of(platform.jdk().release())
+        : OptionalInt.empty();
+  }
+
+  /** How these JVMs differ from those of the build, as sentences for the user. */
+  public List<String> assumptions() {
+    List<String> all = new ArrayList<>();
+    missingJdk()
+        .ifPresent(
+            release ->
+                all.add(
+                    "the tests cannot run on JDK %d here, so Farkas assumes that they take the same branches on it as on JDK %d"
+                        .formatted(release, Jdk.own().release())));
+    if (!platform.settings().otherOptions().isEmpty()) {
+      all.add(
+          "Farkas assumes that these JVM options of your tests change no branch: "
+              + String.join(" ", platform.settings().otherOptions()));
+    }
+    return all;
+  }
+
   /** A JVM of the project's JDK for these compiled test classes, if they are to run on it. */
   public Optional<ProjectJvm> onProjectJdk(Map<String, byte[]> tests) {
     JUnit junit = JUnit.usedIn(text(tests));
@@ -207,8 +241,13 @@ public final class Launcher {
     return allowUncontained ? Optional.of(missingProtection) : Optional.empty();
   }
 
-  void check(Messages.Ready ready) {
-    missingProtection = ready.missingProtection();
+  void check(Messages.Ready ready, Supervisor supervisor) {
+    missingProtection =
+        Stream.concat(
+                ready.missingProtection().stream(),
+                Stream.of(Container.NOTIFICATIONS).filter(_ -> !supervisor.sees()))
+            .distinct()
+            .toList();
     if (!missingProtection.isEmpty() && !allowUncontained) {
       throw DiagnosticException.resources(
           "container-missing",
@@ -218,11 +257,22 @@ public final class Launcher {
     }
   }
 
-  Process start(Environment environment, Map<String, byte[]> tests) {
+  /** A JVM that has been started. */
+  record Started(Process process, Supervisor supervisor) {}
+
+  Started start(Environment environment, Map<String, byte[]> tests) {
     try {
-      Path folder = Files.createTempDirectory(scratch, "jvm");
-      List<String> options = new ArrayList<>(options(environment, folder));
+      JvmFolders folders = newFolders(environment);
+      List<Path> readable = new ArrayList<>(Jdk.filesOf(Jdk.own().home().orElseThrow()));
+      readable.addAll(ToolJars.agent());
+      readable.addAll(libraries(tests));
+      List<String> options = new ArrayList<>(options(environment, folders));
       options.addAll(OWN_JDK_OPTIONS);
+      environment.machine().ifPresent(it -> options.addAll(it.options()));
+      if (environment != Environment.WEST) {
+        // A finalizer runs at any time, so one JVM of the trial is enough to show its effects.
+        options.add("--finalization=disabled");
+      }
       if (tests.isEmpty() || environment == Environment.WEST) {
         // Verifying is much of the time to load a class. Another JVM of the trial still does it.
         options.addAll(
@@ -233,20 +283,29 @@ public final class Launcher {
       }
       List<JdkPatch> patches = environment.patches();
       if (!patches.isEmpty()) {
-        options.addAll(JdkPatch.options(JdkPatch.folder(scratch, patches), patches));
+        readable.add(JdkPatch.folder(scratch, patches));
+        options.addAll(JdkPatch.options(readable.getLast(), patches));
       }
       if (environment == Environment.REHASHED && platform.jdk().release() < UTF_8_RELEASE) {
         options.add("-Dfile.encoding=US-ASCII");
       }
       if (usesMockito(tests)) {
-        options.addAll(List.of("-javaagent:" + agentJar(), NEWER_CLASS_FILES));
+        readable.add(agentJar());
+        options.addAll(List.of("-javaagent:" + readable.getLast(), NEWER_CLASS_FILES));
       }
+      Supervisor supervisor =
+          new Supervisor(
+              folders,
+              Stream.concat(readable.stream(), unit.classPath().entries().stream()).toList(),
+              /* asksChild= */ true);
       ProcessBuilder builder =
-          command(options, libraries(tests), ChildMain.class, List.of(), folder);
-      if (environment == Environment.REHASHED) {
-        builder.environment().put("LANGUAGE", "de"); // no test may expect a fixed set of variables
-      }
-      return WarmTools.start(builder.redirectError(ProcessBuilder.Redirect.DISCARD));
+          command(
+              options, libraries(tests), ChildMain.class, supervisor.arguments(readable), folders);
+      environment
+          .machine()
+          .ifPresent(it -> it.variables().forEach(builder.environment()::putIfAbsent));
+      return new Started(
+          supervisor.start(builder.redirectError(ProcessBuilder.Redirect.DISCARD)), supervisor);
     } catch (IOException e) {
       throw DiagnosticException.resources(
           "tool-not-started",
@@ -255,14 +314,29 @@ public final class Launcher {
     }
   }
 
+  /** Their names differ between JVMs, and their depths between environments. */
+  JvmFolders newFolders(Environment environment) throws IOException {
+    Path parent = Files.createTempDirectory(scratch, "jvm").toRealPath();
+    if (environment.machine().isPresent()) {
+      parent = Files.createDirectory(parent.resolve(environment.name()));
+    }
+    return new JvmFolders(
+        Files.createTempDirectory(parent, "work").toString(),
+        Files.createTempDirectory(parent, "home").toString(),
+        Files.createTempDirectory(parent, "tmp").toString());
+  }
+
   /** Those that every JDK since Java 8 takes. */
-  List<String> options(Environment environment, Path folder) {
+  List<String> options(Environment environment, JvmFolders folders) {
     return Stream.of(
             platform.settings().options(),
             OPTIONS,
             environment.options(),
             sharing(),
-            List.of("-Djava.io.tmpdir=" + folder, "-Duser.home=" + folder))
+            List.of(
+                NO_LOG_HOOK,
+                "-Djava.io.tmpdir=" + folders.temporary(),
+                "-Duser.home=" + folders.home()))
         .flatMap(List::stream)
         .toList();
   }
@@ -273,7 +347,7 @@ public final class Launcher {
       List<Path> libraries,
       Class<?> main,
       List<String> arguments,
-      Path folder)
+      JvmFolders folders)
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -282,7 +356,8 @@ public final class Launcher {
     command.add(joined(Stream.concat(ToolJars.agent().stream(), libraries.stream())));
     command.add(main.getName());
     command.addAll(arguments);
-    ProcessBuilder builder = new ProcessBuilder(OwnSession.of(command)).directory(folder.toFile());
+    ProcessBuilder builder =
+        new ProcessBuilder(OwnSession.of(command)).directory(new File(folders.working()));
     builder.environment().clear(); // no secret of the user's may end up in an assertion
     builder.environment().putAll(platform.settings().environment());
     builder.environment().put("LC_ALL", "C.UTF-8");

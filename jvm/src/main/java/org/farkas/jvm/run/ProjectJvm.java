@@ -5,7 +5,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +21,11 @@ import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Probes;
+import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.agent.TestLibraries;
+import org.farkas.jvm.agent.container.Attempt;
 import org.farkas.jvm.agent.container.ContainedCommand;
+import org.farkas.jvm.agent.container.JvmFolders;
 import org.farkas.jvm.agent.container.PortableRunner;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
@@ -41,8 +43,6 @@ import org.objectweb.asm.commons.SimpleRemapper;
 public final class ProjectJvm {
   /** The last resort against a test that ends on Farkas's JDK but not on this one. */
   private static final long MAX_SILENCE_SECONDS = 60;
-
-  private static final int MAX_LINK_DEPTH = 5;
 
   private final Launcher launcher;
   private final Path home;
@@ -119,7 +119,8 @@ public final class ProjectJvm {
   }
 
   /** A JVM that waits for suites. It can read the folder for their classes. */
-  private record Server(Process process, Path classes, Path errors) implements Closeable {
+  private record Server(Process process, Supervisor supervisor, Path classes, Path errors)
+      implements Closeable {
     @Override
     public void close() {
       process.destroyForcibly().onExit().join();
@@ -147,8 +148,18 @@ public final class ProjectJvm {
       out.flush();
       DataInputStream in = new DataInputStream(server.process().getInputStream());
       started = in.readInt() == PortableRunner.MARK;
-      while (started && runs.size() < tests.size() && in.readInt() == PortableRunner.MARK) {
-        runs.add(readRun(in));
+      while (started && runs.size() < tests.size()) {
+        var _ = server.supervisor().takeRefused();
+        out.write(0);
+        out.flush();
+        if (in.readInt() != PortableRunner.MARK) {
+          break;
+        }
+        Run run = readRun(in);
+        runs.add(
+            new Run(
+                run.probes(),
+                server.supervisor().takeRefused().map(ProjectJvm::failure).or(run::failure)));
         timer.complete(false);
         timer = timer(server);
       }
@@ -171,6 +182,11 @@ public final class ProjectJvm {
               .orElse("it ended with code " + server.process().exitValue()));
     }
     return runs;
+  }
+
+  private static Failure failure(Attempt refused) {
+    String action = refused.kind() == Attempt.Kind.CHANGE ? StopReasons.FILE : StopReasons.PROCESS;
+    return new Failure("refused by the sandbox", "the code " + action, 0, Optional.empty());
   }
 
   /** Ends the JVM unless it is completed in time. */
@@ -202,20 +218,22 @@ public final class ProjectJvm {
                 PortableRunner.class.getName(),
                 String.join("|", TestLibraries.packagesFor(setup.topClass())));
     Path errors = Files.createTempFile(launcher.scratch(), "errors", "");
-    Path folder = Files.createTempDirectory(launcher.scratch(), "jvm");
+    JvmFolders folders = launcher.newFolders(Environment.SEARCH);
     List<Path> classPath =
         Stream.of(Stream.of(classes), setup.classPath().stream().map(Path::of), libraries.stream())
             .flatMap(each -> each)
             .toList();
+    List<Path> readable = Stream.concat(classPath.stream(), Jdk.filesOf(home).stream()).toList();
+    Supervisor supervisor = new Supervisor(folders, readable, /* asksChild= */ false);
     List<String> arguments =
         Stream.of(
+                supervisor.arguments(readable),
                 List.of(
                     Boolean.toString(launcher.missingProtection().isPresent()),
-                    Launcher.joined(Stream.concat(classPath.stream(), filesOfJdk().stream())),
                     home.resolve("bin/java").toString(),
                     "-XX:+DisplayVMOutputToStderr",
                     "-ea"),
-                launcher.options(Environment.SEARCH, folder),
+                launcher.options(Environment.SEARCH, folders),
                 options,
                 List.of("-cp", Launcher.joined(classPath.stream()), PortableRunner.class.getName()),
                 List.of(shared))
@@ -224,29 +242,15 @@ public final class ProjectJvm {
     ProcessBuilder command =
         launcher.command(
             Stream.concat(
-                    launcher.options(Environment.SEARCH, folder).stream(),
+                    launcher.options(Environment.SEARCH, folders).stream(),
                     Launcher.OWN_JDK_OPTIONS.stream())
                 .toList(),
             List.of(),
             ContainedCommand.class,
             arguments,
-            folder);
-    return new Server(WarmTools.start(command.redirectError(errors.toFile())), classes, errors);
-  }
-
-  /** Debian links a JDK's settings to {@code /etc}, and conda keeps its libraries beside it. */
-  private List<Path> filesOfJdk() throws IOException {
-    List<Path> paths = new ArrayList<>(List.of(home));
-    if (home.endsWith("lib/jvm")) {
-      paths.add(home.resolve("..").normalize());
-    }
-    try (Stream<Path> links =
-        Files.find(home, MAX_LINK_DEPTH, (_, facts) -> facts.isSymbolicLink())) {
-      links.filter(each -> !each.startsWith(home.resolve("legal"))).forEach(paths::add);
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
-    return paths;
+            folders);
+    return new Server(
+        supervisor.start(command.redirectError(errors.toFile())), supervisor, classes, errors);
   }
 
   private Run readRun(DataInputStream in) throws IOException {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
  * @param environment the variables that its test task sets
  * @param sourceLevel the Java release of its test sources; 0 if that is not stated
  * @param includes patterns for the test classes that it runs; none for the usual names
+ * @param otherOptions the JVM options of its test task that Farkas does not apply
  */
 @NullMarked
 public record TestSettings(
@@ -30,7 +31,8 @@ public record TestSettings(
     Map<String, String> environment,
     int sourceLevel,
     List<String> includes,
-    List<String> excludes) {
+    List<String> excludes,
+    List<String> otherOptions) {
   public static final TestSettings DEFAULT = new TestSettings("");
 
   /** Sources without a build are UTF-8, as they are for javac. */
@@ -43,7 +45,10 @@ public record TestSettings(
 
   /** Trials vary these, or they would load code before the sandbox is set up. */
   private static final Pattern OF_JVM =
-      Pattern.compile("(LD|LC|GLIBC|GCONV)_.*|.*JAVA.*|LANG|TZ|PATH|(BASH_)?ENV");
+      Pattern.compile("(LD|LC|GLIBC|GCONV|MALLOC|FONTCONFIG)_.*|.*JAVA.*|LANG|TZ|PATH|(BASH_)?ENV");
+
+  /** Trials have these options, or vary them. */
+  private static final Pattern APPLIED = Pattern.compile("-(D.*|ea|enableassertions|Xm[sx].*)");
 
   private static final Pattern OPTION =
       Pattern.compile("(?<!\\S)-D([^\\s=]+)(?:=(?:\"([^\"]*)\"|(\\S*)))?");
@@ -51,11 +56,22 @@ public record TestSettings(
   public TestSettings {
     properties = usable(properties);
     environment = usable(environment);
-    environment.keySet().removeIf(it -> OF_JVM.matcher(it).matches());
+    environment.keySet().removeIf(TestSettings::isOfJvm);
+    // A value may be a secret, or a path of this machine.
+    otherOptions =
+        otherOptions.stream()
+            .filter(it -> it.startsWith("-") && !APPLIED.matcher(it).matches())
+            .map(it -> it.replaceFirst("(=|(?<!^-XX):).*", ""))
+            .distinct()
+            .toList();
   }
 
   private TestSettings(String encoding) {
-    this(Map.of(), encoding, Map.of(), 0, List.of(), List.of());
+    this(Map.of(), encoding, Map.of(), 0, List.of(), List.of(), List.of());
+  }
+
+  static boolean isOfJvm(String variable) {
+    return OF_JVM.matcher(variable).matches();
   }
 
   private static Map<String, String> usable(Map<String, String> values) {

@@ -36,6 +36,7 @@ public final class GoalObstacles {
   private final Map<Integer, String> stoppedAt = new HashMap<>();
   private final Map<Integer, Integer> stepsUntilStop = new HashMap<>();
   private final Map<Integer, Messages.Thrown> thrownAfter = new HashMap<>();
+  private final Map<Integer, OpenReason> leftOut = new HashMap<>();
   private final Barriers barriers;
   private final ClockReads clock;
   private final BitSet compared = new BitSet();
@@ -52,6 +53,16 @@ public final class GoalObstacles {
 
   void initialisationFailed(String detail) {
     initialisation = detail;
+  }
+
+  /** Notes why a test that covers some goals is left out of the suite. */
+  public void testLeftOut(BitSet itsGoals, Messages.Result run, String failure) {
+    String text = "its test is left out: " + failure.lines().findFirst().orElse("");
+    OpenReason reason =
+        run.end() == End.STOPPED
+            ? new OpenReason.Unsupported(text)
+            : new OpenReason.NativeMismatch(text);
+    itsGoals.stream().forEach(goal -> leftOut.putIfAbsent(goal, reason));
   }
 
   /** Notes a run, whose sequence ends with the step that failed, if one did. */
@@ -150,6 +161,10 @@ public final class GoalObstacles {
           "Farkas cannot match this decision with the bytecode; the usual causes are a record"
               + " pattern, a switch as a condition, several lambdas on a line, or over 4,096 rows");
     }
+    if (initialisation.startsWith(StopReasons.AVOIDED)) {
+      return new OpenReason.Unsupported(
+          "the class " + initialisation + "; if that is safe in your build, pass --allow-effects");
+    }
     if (!initialisation.isEmpty()) {
       return new OpenReason.Unsupported("the static initialiser " + initialisation);
     }
@@ -158,8 +173,11 @@ public final class GoalObstacles {
       return onClock.get();
     }
     if (covered.get(number)) {
-      return new OpenReason.NativeMismatch(
-          "the tests that reach it depend on time, chance, locale or the order of tests");
+      return leftOut.getOrDefault(
+          number,
+          new OpenReason.NativeMismatch(
+              "the tests that reach it depend on time, chance, locale, the machine, the JDK or the"
+                  + " order of tests"));
     }
     if (goal.isConstant()) {
       return new OpenReason.NotTried(

@@ -60,6 +60,8 @@ public final class JdkTypes {
           ".*\\.(now|\\w*[rR]andom\\w*|probablePrime|system\\w*|tick\\w*|\\w+Async|allocateDirect|null(OutputStream|Writer)|wait|sleep|timed\\w+|notify\\w*|getClass|hashCode|clone|printStackTrace|parallel\\w*|\\w*Default\\w*)\\(.*"
               + "|java\\.util\\.(Date|Random|SplittableRandom)\\.<init>\\(\\).*|java\\.util\\.Calendar\\.getInstance.*"
               + "|java\\.util\\.GregorianCalendar\\.<init>\\([^I].*|java\\.io\\.File\\.(?!<init>\\(Ljava/lang/String;\\)).*"
+              + "|java\\.io\\.Print\\w+\\.<init>\\(Ljava/(lang/String|io/File);.*"
+              + "|javax\\.xml\\.transform\\.stream\\.StreamResult\\.<init>\\(Ljava/(lang/String|io/File);.*"
               + "|java\\.util\\.logging\\.Logger\\.(?!getGlobal).*|java\\.util\\.Optional\\.ofNullable.*"
               + "|java\\.util\\.concurrent\\.CompletableFuture\\.(join|get|\\w+Timeout)\\(.*"
               + "|java\\.io\\.(ByteArrayInputStream|CharArrayReader)\\.<init>\\(\\[.II.*"

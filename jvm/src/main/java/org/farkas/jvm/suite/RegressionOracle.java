@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -47,6 +48,9 @@ final class RegressionOracle {
       Set.of(Messages.Snapshot.Form.LITERAL, Messages.Snapshot.Form.TEXT);
 
   private static final Pattern SCIENTIFIC = Pattern.compile("\\d\\.\\d+E-?\\d");
+
+  /** The tests that are left out because a repetition was stopped, with that run. */
+  final List<Map.Entry<TestCase, Messages.Result>> stopped = new ArrayList<>();
 
   private final Catalog catalog;
   private final Accidents accidents;
@@ -248,6 +252,9 @@ final class RegressionOracle {
 
   private Optional<TestCase> confirmed(TestCase test, Messages.Result result) {
     if (!test.endsAlike(result)) {
+      if (result.end() == Messages.End.STOPPED) {
+        stopped.add(Map.entry(test, result));
+      }
       return Optional.empty();
     }
     staticWrites.addAll(result.staticWrites());

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -26,10 +25,10 @@ import org.farkas.jvm.oracle.Observation;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.Launcher;
-import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
 import org.farkas.jvm.search.ClassSearch;
+import org.farkas.jvm.search.GoalObstacles;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.search.ResultSearch;
 import org.farkas.jvm.sequence.Catalog;
@@ -131,7 +130,7 @@ public final class SuiteBuilder {
       Optional<Strengthening> strengthening) {
     ClassFitness fitness = search.fitness();
     RegressionOracle oracle =
-        new RegressionOracle(catalog, 10 * fitness.fuel(), allCalls, missingJdk());
+        new RegressionOracle(catalog, 10 * fitness.fuel(), allCalls, launcher.missingJdk());
     fitness.chargeTo(budget);
     jvm.want(new BitSet());
     List<TestCase> plain;
@@ -139,12 +138,12 @@ public final class SuiteBuilder {
     List<TestCase> again;
     try (ChildJvm west = launcher.forCandidates(Environment.REHASHED);
         ChildJvm east =
-            launcher.usesHashTables() ? launcher.forCandidates(Environment.HASHED) : null) {
+            launcher.forCandidates(
+                launcher.usesHashTables() ? Environment.HASHED : Environment.SMALL)) {
       UnaryOperator<List<TestCase>> stable =
           some -> {
             List<TestCase> repeated = oracle.stable(some, jvm, true);
-            return oracle.invariant(
-                east == null ? repeated : oracle.stable(repeated, east, false), west, checks);
+            return oracle.invariant(oracle.stable(repeated, east, false), west, checks);
           };
       Shrinker.Tools tools =
           new Shrinker.Tools(
@@ -210,11 +209,23 @@ public final class SuiteBuilder {
             allowed(plain).stream().filter(it -> !tests.contains(it)).toList(),
             some -> repair.tried(some, oracle.staticWrites()));
     notes.addAll(repair.notes);
+    explainLeftOut(repair, oracle, fitness.obstacles());
     repair.rows.forEach((title, rows) -> origins.put(title, origin(rows)));
     if (goals.exceptions() && !goals.isGap()) {
       UnshownFaults.note(catalog.unit().goals(), suite).ifPresent(notes::add);
     }
     return suite;
+  }
+
+  private void explainLeftOut(TestRepair repair, RegressionOracle oracle, GoalObstacles obstacles) {
+    for (Map.Entry<TestCase, Suite.Test> each : repair.leftOut) {
+      Suite.Test run = each.getValue();
+      obstacles.testLeftOut(covered(each.getKey()), run.result(), run.failure());
+    }
+    for (Map.Entry<TestCase, Messages.Result> each : oracle.stopped) {
+      Messages.Result run = each.getValue();
+      obstacles.testLeftOut(covered(each.getKey()), run, "the code " + run.detail());
+    }
   }
 
   /** These steps need few runs, so they do not wait for spare time. */
@@ -249,14 +260,6 @@ public final class SuiteBuilder {
 
   private List<TestCase> allowed(List<TestCase> tests) {
     return tests.stream().filter(it -> !additions.deleted().test(it.run().sequence())).toList();
-  }
-
-  /** The release of the project's JDK, if that is another one and the tests cannot run on it. */
-  private OptionalInt missingJdk() {
-    TestPlatform platform = launcher.platform();
-    return platform.jdk().isOther() && !launcher.usesProjectJdk(platform.junit())
-        ? OptionalInt.of(platform.jdk().release())
-        : OptionalInt.empty();
   }
 
   private List<TestCase> strengthened(

@@ -44,6 +44,9 @@ final class TestRepair {
   /** The rows of the tests that have passed, by their titles. */
   final Map<String, List<Candidate>> rows = new HashMap<>();
 
+  /** The tests that have failed and are left out, with their runs. */
+  final List<Map.Entry<TestCase, Suite.Test>> leftOut = new ArrayList<>();
+
   private final Catalog catalog;
   private final JunitTrial trial;
   private final Launcher launcher;
@@ -213,6 +216,9 @@ final class TestRepair {
     DebugLog.log(
         "%s %s: %s",
         run.method(), check.isPresent() ? "loses an assertion" : "is left out", run.failure());
+    if (check.isEmpty()) {
+      leftOut.add(Map.entry(test, run));
+    }
     replace(tests, test, check.map(test::without).orElse(null));
   }
 

@@ -4,17 +4,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.StopReasons;
+import org.farkas.jvm.agent.Variation;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.mutants.MutationTrial;
@@ -41,7 +43,7 @@ import org.objectweb.asm.tree.ClassNode;
 @NullMarked
 public record JunitTrial(
     ClassUnit unit, Goals goals, Launcher launcher, Budget budget, Suite known) {
-  private static final long FUEL = 200_000_000;
+  static final long FUEL = 200_000_000;
   private static final String TEST =
       "org/junit/(\\w+/)*((Parameterized|Repeated)?Test|TestFactory)";
   private static final Comparator<Messages.RunTest> FINDINGS_LAST =
@@ -67,12 +69,16 @@ public record JunitTrial(
     }
     boolean varied = sources.values().stream().anyMatch(each -> each.contains(Suite.VARIED));
     if (varied && !known.tests().isEmpty()) {
-      Suite once = of(sources, false, _ -> true);
+      Suite once = ofStored(sources, false);
       if (once.tests().stream().allMatch(this::isAsKnown)) {
         return once;
       }
     }
-    return of(sources, varied, _ -> true);
+    return ofStored(sources, varied);
+  }
+
+  private Suite ofStored(Map<String, String> sources, boolean varied) {
+    return retried(it -> it.of(sources, varied, false), _ -> true);
   }
 
   /** Such a test has had its repetitions, and has shown all its goals in each. */
@@ -85,26 +91,26 @@ public record JunitTrial(
                     && test.covered().stream().allMatch(it.covered()::get));
   }
 
+  /** Runs new tests. One also fails for an effect of an initialiser, or at the end of the JVM. */
   public Suite ofNew(Map<String, String> sources) {
-    return of(
-        sources,
-        true,
+    return retried(
+        it -> it.of(sources, true, launcher.avoidsEffects()),
         it ->
             it.failure().contains("Initializer")
                 || it.result().detail().startsWith(StopReasons.INITIALISER));
   }
 
   /** Uses new JVMs after a failure that may come from what other suites have left in a library. */
-  private Suite of(Map<String, String> sources, boolean varied, Predicate<Suite.Test> doubtful) {
-    Suite suite = of(sources, varied);
+  private Suite retried(Function<JunitTrial, Suite> trial, Predicate<Suite.Test> doubtful) {
+    Suite suite = trial.apply(this);
     return launcher
         .cold()
         .filter(_ -> suite.tests().stream().filter(Suite.Test::failed).anyMatch(doubtful))
-        .map(it -> new JunitTrial(unit, goals, it, budget, known).of(sources, varied))
+        .map(it -> trial.apply(new JunitTrial(unit, goals, it, budget, known)))
         .orElse(suite);
   }
 
-  private Suite of(Map<String, String> sources, boolean varied) {
+  private Suite of(Map<String, String> sources, boolean varied, boolean avoidsEffects) {
     if (sources.isEmpty()) {
       return Suite.EMPTY;
     }
@@ -123,7 +129,7 @@ public record JunitTrial(
             JdkSpecificLines.areFor(launcher.platform().jdk().release(), sources)
                 ? compiled.classes()
                 : portable);
-    List<Suite.Test> tests = run(enabled, portable, varied, own);
+    List<Suite.Test> tests = run(enabled, portable, varied, avoidsEffects, own);
     disabled.forEach(
         each ->
             tests.add(
@@ -141,18 +147,23 @@ public record JunitTrial(
       List<Messages.RunTest> methods,
       Map<String, byte[]> classes,
       boolean varied,
+      boolean avoidsEffects,
       Optional<ProjectJvm> own) {
     List<List<Messages.Result>> later;
     try (ChildJvm east = own.isEmpty() ? launcher.forTests(Environment.EAST, classes) : null;
         ChildJvm west = launcher.forTests(Environment.WEST, classes)) {
       // The findings stay last, so that a regular test gets what the static initialisers cover.
-      Map<Messages.RunTest, List<Messages.Result>> results = new HashMap<>();
+      Map<Messages.RunTest, List<Messages.Result>> results = new LinkedHashMap<>();
       methods.reversed().stream()
           .sorted(FINDINGS_LAST)
           .forEachOrdered(
               each ->
                   results.put(
-                      each, varied ? west.vary(each, budget).results() : List.of(west.run(each))));
+                      each,
+                      varied ? creditable(west.vary(each, budget)) : List.of(west.run(each))));
+      if (avoidsEffects) {
+        LateEffects.failCauses(results, west, budget);
+      }
       later = methods.stream().map(each -> Objects.requireNonNull(results.get(each))).toList();
       if (east != null) {
         return compared(methods, east.runAll(methods), later);
@@ -167,6 +178,15 @@ public record JunitTrial(
       confirm(tests, own.orElseThrow());
     }
     return tests;
+  }
+
+  /** A test that asks about the JDK earns no coverage if the project's JDK cannot confirm it. */
+  private List<Messages.Result> creditable(Variation.Outcome outcome) {
+    if (launcher.missingJdk().isPresent()
+        && (outcome.jdkDependentStatics() || !outcome.jdkDependent().isEmpty())) {
+      outcome.results().forEach(it -> it.probes().clear());
+    }
+    return outcome.results();
   }
 
   private List<Suite.Test> compared(

@@ -34,9 +34,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ModuleTrial {
-  private static final Set<String> GUARDED =
-      Set.of(StopReasons.FILE, StopReasons.FILE_SYSTEM, StopReasons.NETWORK, StopReasons.PROCESS);
-
   /** So many rounds always drop single tests. */
   private static final int PATIENT_ROUNDS = 2;
 
@@ -58,6 +55,7 @@ public final class ModuleTrial {
   private final Set<String> cleared = new HashSet<>();
 
   private BitSet probes = new BitSet();
+  private boolean leavesEffects;
 
   /** A class and its test sources. */
   public record Member(ClassUnit unit, Map<String, String> sources) {}
@@ -100,6 +98,8 @@ public final class ModuleTrial {
               Background.start("reversed trial", () -> run(left.reversed(), other))) {
         probes = credit(left, run(left, one));
         probes.and(credit(left.reversed(), reversed.result()));
+        // It is not known which suite has left such work.
+        leavesEffects |= !one.endSuite(JunitTrial.FUEL).isEmpty();
       }
     }
   }
@@ -188,7 +188,7 @@ public final class ModuleTrial {
     Stream.concat(
             result.toleratedEffects().stream(),
             Stream.of(result.detail())
-                .filter(GUARDED::contains)
+                .filter(StopReasons.OUTSIDE::contains)
                 .map(it -> new SideEffect(test.method(), it)))
         .forEach(it -> effects.computeIfAbsent(owner(test), _ -> new HashSet<>()).add(it));
   }
@@ -221,7 +221,10 @@ public final class ModuleTrial {
    * has an effect.
    */
   public Map<String, Set<SideEffect>> effects() {
-    if (!effects.isEmpty()) {
+    if (leavesEffects) {
+      cleared.clear();
+    }
+    if (leavesEffects || !effects.isEmpty()) {
       Queue<List<Messages.RunTest>> suites =
           new ConcurrentLinkedQueue<>(
               tests.stream()
@@ -251,6 +254,9 @@ public final class ModuleTrial {
         continue;
       }
       suite.forEach(it -> noteEffects(it, jvm.run(it)));
+      for (SideEffect each : jvm.endSuite(JunitTrial.FUEL)) {
+        effects.computeIfAbsent(owner(suite.getFirst()), _ -> new HashSet<>()).add(each);
+      }
       if (effects.containsKey(owner(suite.getFirst()))) {
         // The next suite would find the classes initialised, and the files written.
         jvm.restart();

@@ -121,6 +121,7 @@ class TestPlatformTest extends SuiteFixture {
     Suite suite = generated(new TestPlatform(JUnit.JUNIT5, new Jdk(17, Optional.empty())));
 
     assertThat(text(suite)).containsOnlyOnce("assertEquals(").contains("\"same\"");
+    assertThat(covered(suite)).as("the branch that asks for the release").isZero();
   }
 
   @Test
@@ -137,6 +138,7 @@ class TestPlatformTest extends SuiteFixture {
           static void start() throws Exception {
             if (Runtime.version().feature() == 17) new ProcessBuilder("/bin/true").start();
           }
+          static void delete() { if (Runtime.version().feature() == 17) new java.io.File("notes.txt").delete(); }
           static void exit() { if (Runtime.version().feature() == 17) System.exit(0); }
         }
         """
@@ -150,12 +152,13 @@ class TestPlatformTest extends SuiteFixture {
               @Test void writes() throws Exception { Unit.write(); }
               @Test void exits() { Unit.exit(); }
               @Test void starts() throws Exception { Unit.start(); }
+              @Test void deletes() { Unit.delete(); }
               @Test void passes() { new Unit(); }
             }
             """,
             platform);
 
-    assertThat(failed(suite)).containsExactly("writes", "exits", "starts");
+    assertThat(failed(suite)).containsExactly("writes", "exits", "starts", "deletes");
     assertThat(outside).doesNotExist();
   }
 

@@ -3,10 +3,12 @@ package org.farkas.jvm.agent.ambient;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.WeakHashMap;
@@ -80,6 +82,7 @@ public final class AmbientReads extends JdkHook {
   private boolean active;
   private boolean initialiserDraws;
   private Predicate<Class<?>> isOwn = _ -> false;
+  private Map<String, String> properties = new HashMap<>();
   private long clockShiftMillis;
   private volatile @Nullable Variant variant;
   private SplittableRandom random = new SplittableRandom(0);
@@ -91,8 +94,11 @@ public final class AmbientReads extends JdkHook {
    * Starts to listen, in a JVM with a patched JDK.
    *
    * @param own whether a class is the project's
+   * @param properties the system properties that have other values for the project's classes
    */
-  public static void activate(long clockShiftMillis, Predicate<Class<?>> own) {
+  public static void activate(
+      long clockShiftMillis, Predicate<Class<?>> own, Map<String, String> properties) {
+    HOOK.properties = new HashMap<>(properties);
     HOOK.isOwn = own;
     HOOK.clockShiftMillis = clockShiftMillis;
     HOOK.active = true;
@@ -226,12 +232,25 @@ public final class AmbientReads extends JdkHook {
       case SETS_SEED -> unseeded.remove(receiver);
       case RANDOM -> note(Source.RANDOM);
       default -> {
+        if (what == PROPERTY && properties.containsKey(argument) && isCalledByProject()) {
+          return properties.get(argument);
+        }
         if (now == null && differsBetweenJdks(what, argument)) {
           note(Source.JDK_DATA);
         }
       }
     }
     return value;
+  }
+
+  private boolean isCalledByProject() {
+    return STACK.walk(
+        frames ->
+            frames
+                .map(StackWalker.StackFrame::getDeclaringClass)
+                .filter(it -> !it.getModule().isNamed() && it != AmbientReads.class)
+                .limit(1)
+                .anyMatch(isOwn));
   }
 
   /** The data of the default locale is left to the variants of that locale. */

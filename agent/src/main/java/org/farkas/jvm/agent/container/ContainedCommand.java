@@ -13,15 +13,15 @@ public final class ContainedCommand {
   private ContainedCommand() {}
 
   /**
-   * The arguments are whether to go on without a protection, the readable paths as a class path,
-   * and the command.
+   * The arguments are the name of the supervisor's socket, the readable paths as a class path,
+   * whether to go on without a protection, and the command.
    */
   public static void main(String[] arguments) {
     Container.execute(
-        List.of(arguments).subList(2, arguments.length),
+        List.of(arguments).subList(3, arguments.length),
         List.of(arguments[1].split(File.pathSeparator)),
-        System.getProperty("user.dir"),
-        Boolean.parseBoolean(arguments[0]));
+        arguments[0],
+        Boolean.parseBoolean(arguments[2]));
     Runtime.getRuntime().halt(1);
   }
 }

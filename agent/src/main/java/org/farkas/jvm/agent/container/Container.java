@@ -1,11 +1,10 @@
 package org.farkas.jvm.agent.container;
 
+import static org.farkas.jvm.agent.container.Kernel.call;
+
 import java.io.File;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -13,17 +12,16 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Confines this JVM with Landlock and seccomp, as {@code container.h} confines C code, but with
- * threads, a readable JDK and class path, and one writable folder. Sockets and processes are
- * refused. The numbers are those of Linux on x86-64.
+ * threads, a readable JDK and class path, and writable {@link JvmFolders}. Sockets and processes
+ * are refused. Landlock refuses silently, so a supervisor in Farkas's process sees each call first.
  */
 @NullMarked
 public final class Container {
-  private static final int CLOSE = 3,
-      OPEN = 2,
-      PRCTL = 157,
-      SETRLIMIT = 160,
-      SECCOMP = 317,
-      GETPID = 39;
+  /** The protection that a kernel may lack, or that the surrounding container may use itself. */
+  public static final String NOTIFICATIONS = "seccomp notifications";
+
+  private static final int OPEN = 2, PRCTL = 157, SETRLIMIT = 160, SECCOMP = 317, GETPID = 39;
+  private static final int SET_FILTER = 1, ALL_THREADS = 1, NEW_LISTENER = 8, NO_THREAD_ID = 16;
   private static final int CREATE_RULESET = 444, ADD_RULE = 445, RESTRICT_SELF = 446;
   private static final int EXECVE = 59;
   private static final long EXECUTE = 1, READ_FILE = 1 << 2, READ_FOLDER = 1 << 3;
@@ -34,7 +32,7 @@ public final class Container {
   private static final long MAX_FILE_BYTES = 16 << 20;
 
   /** Libraries, fonts and time zones that the JDK loads, and what it reads about the machine. */
-  private static final List<String> SYSTEM =
+  public static final List<String> SYSTEM =
       List.of(
           "/usr/lib",
           "/usr/lib64",
@@ -54,36 +52,30 @@ public final class Container {
           "/dev/null");
 
   private final Arena arena = Arena.global();
-  private final MethodHandle syscall;
 
   /** Whether the process may replace itself with a readable program, which stays confined. */
   private final boolean executes;
 
   private Container(boolean executes) {
     this.executes = executes;
-    Linker linker = Linker.nativeLinker();
-    ValueLayout word = ValueLayout.JAVA_LONG;
-    syscall =
-        linker.downcallHandle(
-            linker.defaultLookup().findOrThrow("syscall"),
-            FunctionDescriptor.of(word, word, word, word, word, word, word));
   }
 
   /**
    * Confines the current thread and those that it starts. The seccomp filter binds all threads.
    *
+   * @param supervisor the name of its socket
    * @return the protections that the kernel lacks
    */
-  public static List<String> enter(List<String> readable, String scratch) {
-    return enter(new Container(false), readable, scratch);
+  public static List<String> enter(List<String> readable, String supervisor) {
+    return new Container(false).confine(readable, supervisor);
   }
 
   /** Confines this process and replaces it with a command. Returns only if that fails. */
   static void execute(
-      List<String> command, List<String> readable, String scratch, boolean allowUncontained) {
+      List<String> command, List<String> readable, String supervisor, boolean allowUncontained) {
     Container container = new Container(true);
-    if (enter(container, readable, scratch).isEmpty() || allowUncontained) {
-      container.call(
+    if (container.confine(readable, supervisor).isEmpty() || allowUncontained) {
+      call(
           EXECVE,
           container.arena.allocateFrom(command.getFirst()).address(),
           container.strings(command),
@@ -94,27 +86,44 @@ public final class Container {
     }
   }
 
-  private static List<String> enter(Container container, List<String> readable, String scratch) {
-    container.call(PRCTL, 1 /* signal when the parent dies */, 9, 0);
-    container.call(PRCTL, 38 /* no new privileges */, 1, 0);
-    container.call(
-        SETRLIMIT, 1 /* file size */, container.words(MAX_FILE_BYTES, MAX_FILE_BYTES), 0);
-    container.call(SETRLIMIT, 4 /* core file */, container.words(0, 0), 0);
-    // Its class may not be readable any more once Landlock applies.
-    long[] filter =
-        SyscallFilter.program((int) container.call(GETPID, 0, 0, 0), container.executes);
+  private List<String> confine(List<String> readable, String supervisor) {
+    call(PRCTL, 1 /* signal when the parent dies */, 9, 0);
+    call(PRCTL, 38 /* no new privileges */, 1, 0);
+    call(SETRLIMIT, 1 /* file size */, words(MAX_FILE_BYTES, MAX_FILE_BYTES), 0);
+    call(SETRLIMIT, 4 /* core file */, words(0, 0), 0);
+    SupervisorLink link = new SupervisorLink(supervisor);
+    boolean connected = link.connect();
+    // Their classes may not be readable any more once Landlock applies.
+    int process = (int) call(GETPID, 0, 0, 0);
+    long observing = program(SyscallFilter.observing(process, executes, (int) link.socket()));
+    long silent = program(SyscallFilter.silent(process, executes));
     List<String> missing = new ArrayList<>();
-    if (!container.landlock(readable, scratch)) {
+    if (!landlock(readable, JvmFolders.current())) {
       missing.add("Landlock");
     }
-    long program = container.words(filter.length, container.words(filter));
-    if (container.call(SECCOMP, 1 /* filter */, 1 /* all threads */, program) != 0) {
-      missing.add("seccomp");
+    long listener =
+        connected
+            ? call(SECCOMP, SET_FILTER, ALL_THREADS | NEW_LISTENER | NO_THREAD_ID, observing)
+            : -1;
+    if (listener >= 0) {
+      link.send((int) listener);
+      Kernel.close(listener);
+    } else {
+      missing.add(NOTIFICATIONS);
+      if (call(SECCOMP, SET_FILTER, ALL_THREADS, silent) != 0) {
+        missing.add("seccomp");
+      }
     }
+    Kernel.close(link.socket());
     return missing;
   }
 
-  private boolean landlock(List<String> readable, String scratch) {
+  /** A {@code struct sock_fprog}. */
+  private long program(long[] instructions) {
+    return words(instructions.length, words(instructions));
+  }
+
+  private boolean landlock(List<String> readable, JvmFolders folders) {
     long version = call(CREATE_RULESET, 0, 0, 1 /* ask for the version */);
     long rules = -1;
     long files = 0;
@@ -133,7 +142,9 @@ public final class Container {
       long access = new File(path).isDirectory() ? READ_FILE | READ_FOLDER : READ_FILE;
       allow(rules, path, executes ? access | EXECUTE : access);
     }
-    allow(rules, scratch, SCRATCH_ACCESS & files);
+    for (String path : List.of(folders.working(), folders.home(), folders.temporary())) {
+      allow(rules, path, SCRATCH_ACCESS & files);
+    }
     return call(RESTRICT_SELF, rules, version >= 8 ? 8 /* all threads */ : 0, 0) == 0
         || call(RESTRICT_SELF, rules, 0, 0) == 0;
   }
@@ -142,7 +153,7 @@ public final class Container {
     long file = call(OPEN, arena.allocateFrom(path).address(), 0x200000 /* O_PATH */, 0);
     if (file >= 0) {
       call(ADD_RULE, rules, 1 /* path beneath */, words(access, file));
-      call(CLOSE, file, 0, 0);
+      Kernel.close(file);
     }
   }
 
@@ -157,13 +168,5 @@ public final class Container {
 
   private long words(long... values) {
     return arena.allocateFrom(ValueLayout.JAVA_LONG, values).address();
-  }
-
-  private long call(long number, long first, long second, long third) {
-    try {
-      return (long) syscall.invokeExact(number, first, second, third, 0L, 0L);
-    } catch (Throwable e) {
-      throw new IllegalStateException("system call " + number, e);
-    }
   }
 }

@@ -112,7 +112,7 @@ public final class PortableRunner extends URLClassLoader {
 
   /**
    * Reads suites from its input: the folder of their classes, the number of tests, and the class
-   * and the method of each.
+   * and the method of each. Each test then waits for one more byte.
    *
    * @param arguments a pattern for the classes of the test libraries
    */
@@ -163,6 +163,7 @@ public final class PortableRunner extends URLClassLoader {
     Thread.currentThread().setContextClassLoader(this);
     out.writeInt(MARK);
     for (int i = 0; i < names.length; i += 2) {
+      in.readByte(); // Farkas has noted what the sandbox refused before this test
       Throwable failure = run(names[i], names[i + 1]);
       out.writeInt(MARK);
       out.writeBoolean(failure != null);

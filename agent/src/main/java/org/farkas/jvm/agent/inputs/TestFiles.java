@@ -2,20 +2,16 @@ package org.farkas.jvm.agent.inputs;
 
 import java.io.File;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
+import org.farkas.jvm.agent.container.JvmFolders;
 import org.farkas.jvm.agent.container.PortableRunner;
 import org.jspecify.annotations.NullMarked;
 
 /** The temporary folder of a run, which is the only one that its code may use. */
 @NullMarked
 public final class TestFiles {
-  private static final Path ROOT = Path.of(System.getProperty("java.io.tmpdir"));
+  public static final JvmFolders FOLDERS = JvmFolders.current();
 
-  /** Also matches the temporary folders of JUnit, which end with a number. */
-  private static final Pattern INSIDE =
-      Pattern.compile("(?s)" + Pattern.quote(ROOT.toString()) + "/junit(-?\\d{6,})?(/.*)?");
-
-  private static final Path FOLDER = ROOT.resolve("junit");
+  private static final Path FOLDER = Path.of(FOLDERS.temporary(), "junit");
 
   private static boolean exists;
 
@@ -32,7 +28,7 @@ public final class TestFiles {
    */
   public static boolean holds(Object name) {
     String text = name.toString();
-    if (!INSIDE.matcher(text).matches() || text.contains("..")) {
+    if (!FOLDERS.isOfTest(text) || text.contains("..")) {
       return false;
     }
     String[] entries = new File(text).list();

@@ -185,7 +185,8 @@ final class GradleProject {
             values(project, "environment"),
             TestSettings.level(project.path("sourceLevel").asText()),
             texts(project, "includes").toList(),
-            texts(project, "excludes").toList()));
+            texts(project, "excludes").toList(),
+            texts(project, "jvmOptions").toList()));
   }
 
   private static Map<String, String> values(JsonNode project, String member) {

@@ -43,7 +43,18 @@ final class MavenSettings {
             .collect(Collectors.toMap(Pom::name, Pom::text, (_, later) -> later)),
         sourceLevel,
         patterns(surefire, "includes"),
-        patterns(surefire, "excludes"));
+        patterns(surefire, "excludes"),
+        options(argLine, surefire));
+  }
+
+  private static List<String> options(String argLine, List<Pom> surefire) {
+    return Stream.of(
+            Stream.of(argLine),
+            texts(surefire, "argLine"),
+            texts(surefire, "enableAssertions").filter("false"::equals).map(_ -> "-da"))
+        .flatMap(it -> it)
+        .flatMap(it -> Stream.of(it.split("\\s+", -1)))
+        .toList();
   }
 
   static boolean usesModulePath(Pom pom) {
