@@ -24,6 +24,8 @@ class LibraryFolderCompatibilityTest extends ProjectFixture {
     copy("c");
     isKept("farkas-out/tests/test_tally_library.c", "sizeof(tally *)", "--require=mcdc=100");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
+    assertThat(text("farkas-out/tests/Makefile")).contains("farkas_confine.c");
+    assertThat(text("farkas-out/tests/CMakeLists.txt")).contains("farkas_confine.c");
 
     edit("tally.c", "t->sum += amount", "t->sum += amount / 2");
     assertThat(check()).as(said()).isOne();
