@@ -35,4 +35,14 @@ public record SourceSpan(String file, int line, int column) implements Comparabl
   public String remark(String prefix) {
     return equals(UNKNOWN) ? "" : " (" + prefix + this + ")";
   }
+
+  /** The name of the file, without its folder. */
+  public String fileName() {
+    return file.substring(file.lastIndexOf('/') + 1);
+  }
+
+  /** A short form that is the same in every copy of the project: {@code pump.c:12}. */
+  public String fileAndLine() {
+    return new SourceSpan(fileName(), line, 0).toString();
+  }
 }

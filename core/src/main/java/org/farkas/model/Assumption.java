@@ -183,6 +183,11 @@ public record Assumption(
     return fixedByUser || kind == Kind.NO_UNDEFINED_BEHAVIOUR || kind == Kind.DATA_MODEL;
   }
 
+  /** See {@link AssumptionTemplate#mayBeOmitted}. */
+  public boolean mayBeOmitted() {
+    return form.filter(each -> each.template().mayBeOmitted()).isPresent();
+  }
+
   /** Whether it is about a value that Farkas does not know exactly. */
   public boolean isApproximation() {
     return kind == Kind.APPROXIMATION || kind == Kind.STUB_OUTPUT || kind == Kind.ADDRESS;

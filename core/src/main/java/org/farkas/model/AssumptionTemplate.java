@@ -22,8 +22,9 @@ public enum AssumptionTemplate {
       Kind.NO_UNDEFINED_BEHAVIOUR,
       "before the target is reached",
       "no undefined behaviour before the target"),
-  EMBEDDED_DATA_MODEL(Kind.DATA_MODEL, "{0}, for {1}", "", "{0}, for {1}"),
-  DATA_MODEL(Kind.DATA_MODEL, "{0}", "", "{0}"),
+  EMBEDDED_DATA_MODEL(
+      Kind.DATA_MODEL, "{0}, for {1}", "", "{0}, for {1}, and this build's flags and libraries"),
+  DATA_MODEL(Kind.DATA_MODEL, "{0}", "", "{0}, and this build's flags and libraries"),
   OBJECT_CLASSES(Kind.OBJECTS, "{0}", "{1}", "`{0}` is {1}"),
   EFFECTIVE_TYPES(
       Kind.EFFECTIVE_TYPES,
@@ -144,6 +145,27 @@ public enum AssumptionTemplate {
       "compare-exchange",
       "a weak one does not fail spuriously (C11 7.17.7.4)",
       "a weak compare-exchange does not fail spuriously (C11 7.17.7.4)"),
+  ROUNDING(
+      Kind.IMPLEMENTATION,
+      "rounding",
+      "floating-point operations round to nearest and keep subnormal numbers",
+      "floating-point operations round to nearest and keep subnormal numbers"),
+  LIBRARY_CHOICES(
+      Kind.IMPLEMENTATION,
+      "the C library's {0}",
+      "as in glibc where the standard leaves a choice",
+      "where the standard leaves a choice, the C library behaves like glibc in {0}"),
+  NO_RETURN(
+      Kind.IMPLEMENTATION,
+      "the project's {0}",
+      "does not return",
+      "no call of {0} returns, as in the C library"),
+  NO_RACE_IN_LOOP(
+      Kind.ENVIRONMENT,
+      "the loops of {0}",
+      "no thread or interrupt changes what they read",
+      "no thread or interrupt changes the non-volatile memory that a loop of {0} reads (that would"
+          + " be a data race)"),
   JAVA_CODE(
       Kind.IMPLEMENTATION,
       "the JVM",
@@ -195,6 +217,17 @@ public enum AssumptionTemplate {
     this.subject = subject;
     this.detail = detail;
     this.shown = shown;
+  }
+
+  /**
+   * Whether a certificate may omit it, as those of earlier releases do. {@code certify} then prints
+   * it anyway.
+   */
+  public boolean mayBeOmitted() {
+    return this == ROUNDING
+        || this == LIBRARY_CHOICES
+        || this == NO_RETURN
+        || this == NO_RACE_IN_LOOP;
   }
 
   /** The assumption with these arguments. */

@@ -21,11 +21,12 @@ public record NamedAssumption(Name name, String subject) {
   public enum Name {
     LOCAL_EFFECTS(
         Assumption.Kind.STUB_EFFECTS,
-        "%s() writes only through its arguments, returns only new objects and does not call back"),
+        "%s() writes only to what its arguments point to directly, returns only new objects and"
+            + " does not call back"),
     LOCAL_CALLBACKS(
         Assumption.Kind.STUB_EFFECTS,
-        "the functions that %s() calls through pointers write only through their arguments, return"
-            + " only new objects and do not call back"),
+        "the functions that %s() calls through pointers write only to what their arguments point to"
+            + " directly, return only new objects and do not call back"),
     STABLE_VOLATILE(
         Assumption.Kind.VOLATILE, "no interrupt, thread or device acts when `%s` is accessed"),
     NO_INTERRUPTS(

@@ -145,16 +145,21 @@ public sealed interface OpenReason {
   /** A value on the path is only known approximately. */
   record Approximation(String text) implements OpenReason {}
 
-  /** It is proved dead, but only under assumptions that the user has not accepted. */
-  record Conditional(List<NamedAssumption> needed) implements OpenReason {
+  /**
+   * It is proved dead, but only under assumptions that the user has not accepted.
+   *
+   * @param excluded what they would exclude at its place
+   */
+  record Conditional(List<NamedAssumption> needed, List<String> excluded) implements OpenReason {
     @Override
     public String text() {
       List<String> sentences = needed.stream().map(NamedAssumption::sentence).toList();
-      return "dead only if %s (assume: %s)"
+      return "dead only if %s%s (assume: %s)"
           .formatted(
               needed.size() > 2
                   ? needed.size() + " assumptions hold"
                   : String.join(", and ", sentences),
+              excluded.isEmpty() ? "" : "; here that excludes " + String.join(", and ", excluded),
               String.join(", ", needed.stream().map(NamedAssumption::key).toList()));
     }
   }

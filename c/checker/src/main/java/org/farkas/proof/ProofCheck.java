@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.farkas.certificate.Certificate;
 import org.farkas.cfg.CallSiteConstants;
@@ -28,6 +29,7 @@ import org.farkas.source.language.Language.Trait;
  * package comment for the argument.
  */
 public final class ProofCheck {
+  private final BuildCheck build;
   private final Unit unit;
   private final TextSolver solver;
   private final long timeoutMillis;
@@ -46,7 +48,8 @@ public final class ProofCheck {
   private static final int MOST_WINDOW = 8;
 
   public ProofCheck(Unit unit, TextSolver solver, long timeoutMillis) {
-    this.unit = unit;
+    this.build = new BuildCheck(unit);
+    this.unit = build.inAnyBuild();
     this.solver = new RememberedAnswers(solver);
     this.timeoutMillis = timeoutMillis;
   }
@@ -55,6 +58,10 @@ public final class ProofCheck {
   public Outcome check(
       List<Target> targets, Certificate.Argument argument, List<Assumption> assumptions) {
 
+    Optional<String> obstacle = build.obstacle();
+    if (obstacle.isPresent()) {
+      return Outcome.failed(targets, obstacle.get());
+    }
     Map<String, String> obstacles = new SurroundingsCheck(unit).obstacles(targets);
     List<Target> blocked = targets.stream().filter(it -> obstacles.containsKey(it.id())).toList();
     List<Target> others = targets.stream().filter(it -> !blocked.contains(it)).toList();
@@ -70,6 +77,7 @@ public final class ProofCheck {
       obstacles.putAll(outcome.whyNot());
       refuted.addAll(outcome.refuted());
     }
+    build.doubt().ifPresent(doubt -> obstacles.replaceAll((_, why) -> why + "; " + doubt));
     return new Outcome(obstacles, refuted);
   }
 

@@ -46,13 +46,7 @@ public final class SurroundingsCheck {
     this.unit = unit;
     this.foreign = unit.foreignCode();
     this.calls = CallGraph.of(unit.module());
-    List<String> roots =
-        Stream.concat(Stream.of(unit.function().name()), unit.precondition().stream()).toList();
-    this.bodies =
-        calls.reachableFrom(roots).stream()
-            .flatMap(name -> Stream.ofNullable(unit.module().functions().get(name)))
-            .filter(each -> !each.declaration())
-            .toList();
+    this.bodies = unit.bodies();
   }
 
   /** The assumptions that can matter. Those about the whole unit come first. */

@@ -171,6 +171,7 @@ public sealed interface Instruction {
    *
    * @param variable the source variable's name, or empty
    * @param inLoop whether a loop declares the variable, so that it loses its value each iteration
+   * @param firstMember for messages, the name of the member at its address, or empty
    */
   record Allocate(
       Value.Register result,
@@ -179,8 +180,20 @@ public sealed interface Instruction {
       int alignBytes,
       String variable,
       boolean inLoop,
+      String firstMember,
       SourceSpan where)
-      implements Instruction {}
+      implements Instruction {
+    public Allocate(
+        Value.Register result,
+        Value count,
+        long elementBytes,
+        int alignBytes,
+        String variable,
+        boolean inLoop,
+        SourceSpan where) {
+      this(result, count, elementBytes, alignBytes, variable, inLoop, "", where);
+    }
+  }
 
   /** Reads {@code result.type()} at an address. */
   record Load(

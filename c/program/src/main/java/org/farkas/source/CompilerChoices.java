@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
  *     (C11 6.2.6.1p6)
  * @param openEnds those that may reach their closing brace, where only a function with the name
  *     {@code main} has a result (C11 6.9.1p12, 5.1.2.2.3)
- * @param targetDifferences those that use a type which differs on the embedded target, each with
- *     the reason
+ * @param targetDifferences those that may mean something else in the real build or on the embedded
+ *     target, each with the reason
  */
 public record CompilerChoices(
     Set<String> wideBitFields,

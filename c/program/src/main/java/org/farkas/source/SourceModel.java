@@ -163,7 +163,7 @@ public record SourceModel(
     return named(functions, name).filter(FunctionInfo::defined).isPresent();
   }
 
-  /** Why proofs about runs of these functions would not hold for the embedded target, if so. */
+  /** Why proofs about runs of these functions would not hold for the real build, if so. */
   public Optional<String> proofObstacle(Set<String> run) {
     return dataModel
         .proofObstacle()

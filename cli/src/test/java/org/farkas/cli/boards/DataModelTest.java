@@ -48,7 +48,9 @@ class DataModelTest extends CertifyFixture {
     assertThat(assumption(storedCertificate(), "DATA_MODEL").get("subject").asText())
         .isEqualTo("32-bit int, 64-bit long, signed char");
     assertThat(certify()).as(said()).isZero();
-    assertThat(said()).contains("\n  32-bit int, 64-bit long, signed char\n");
+    assertThat(said())
+        .contains(
+            "\n  32-bit int, 64-bit long, signed char, and this build's flags and libraries\n");
   }
 
   @Test

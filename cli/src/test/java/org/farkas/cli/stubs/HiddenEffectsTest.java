@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the compiler and the C library do beside the source's own instructions. */
 class HiddenEffectsTest extends CommandLineFixture {
   @Test
-  void theCompilerKnowsNoValuesOfVariablesButMayComputeSizes() throws IOException {
+  void anOptimiserMayKnowValuesAndSizes() throws IOException {
     String text =
         """
         int known(void) { int k = 3; int c = __builtin_constant_p(k); if (c) return 1; return 0; }
@@ -27,7 +27,7 @@ class HiddenEffectsTest extends CommandLineFixture {
         }
         """;
     generate(text, "--all", "--budget", "5s");
-    assertThat(notCovered(result("known"))).containsExactly("c true infeasible");
+    assertThat(notCovered(result("known"))).containsExactly("c true open");
     assertThat(notCovered(result("room"))).contains("n == 6 true open");
     assertThat(said()).doesNotContain("mismatch");
   }

@@ -175,6 +175,10 @@ public final class LineText {
         line("      " + inputs);
       }
     }
+    if (!named.isEmpty()) {
+      line("");
+      paragraph("Assumes: " + Phrases.ASSUMED_BY_COVERAGE, "  ");
+    }
   }
 
   private void table(List<List<String>> rows) {

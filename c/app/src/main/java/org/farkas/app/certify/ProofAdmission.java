@@ -19,6 +19,8 @@ import org.farkas.criteria.Verdict;
 import org.farkas.model.NamedAssumption;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
+import org.farkas.proof.BuildCheck;
+import org.farkas.proof.ExcludedEffects;
 import org.farkas.search.StrategyResult;
 import org.jspecify.annotations.NullMarked;
 
@@ -101,7 +103,8 @@ public record ProofAdmission(
               List<NamedAssumption> missing =
                   assumptions.stream().filter(each -> reason(each).isEmpty()).toList();
               if (!missing.isEmpty()) {
-                targets.forEach(it -> reopen(ledger, it, new OpenReason.Conditional(missing)));
+                ExcludedEffects effects = new ExcludedEffects(check.unit());
+                targets.forEach(it -> reopen(ledger, it, conditional(missing, effects, it)));
               } else if (assumptions.isEmpty() || needed.confirms(targets, assumptions)) {
                 String suffix = assumptions.isEmpty() ? "" : "-assumed-" + (results.size() + 1);
                 Certificate result =
@@ -117,8 +120,15 @@ public record ProofAdmission(
               }
               targets.forEach(unconfirmed::remove);
             });
-    unconfirmed.forEach(each -> reopen(ledger, each, refusal(candidate, needed.whyNot(each))));
+    unconfirmed.forEach(
+        each -> reopen(ledger, each, refusal(candidate, check, needed.whyNot(each))));
     return results;
+  }
+
+  private static OpenReason conditional(
+      List<NamedAssumption> missing, ExcludedEffects effects, Target target) {
+    return new OpenReason.Conditional(
+        missing, missing.stream().map(each -> effects.of(each, target)).distinct().toList());
   }
 
   private static void reopen(Ledger ledger, Target target, OpenReason reason) {
@@ -135,9 +145,14 @@ public record ProofAdmission(
     return options.contract().assumed().reason(assumption);
   }
 
-  private OpenReason refusal(Certificate candidate, String why) {
+  private OpenReason refusal(Certificate candidate, ClaimsCheck check, String why) {
     if (whole.cancelled()) {
       return new OpenReason.OutOfBudget("the run was interrupted before its proof was checked");
+    }
+    Optional<String> doubt = new BuildCheck(check.unit()).doubt();
+    if (doubt.isPresent()) {
+      return new OpenReason.Approximation("unreachable on this machine, but " + doubt.get())
+          .withRemedy(Remedy.Kind.TARGET);
     }
     return ListedSurroundings.unaccepted(candidate, engine.source())
         ? new OpenReason.Unconfirmed(

@@ -111,8 +111,11 @@ final class SourceAgreement {
 
   /** What the proof rests on, in today's words, including the data model. */
   List<Assumption> assumptions() {
+    boolean intervals = certificate.argument() instanceof Certificate.Intervals;
     return expected.get().stream()
-        .filter(each -> each.namedByEveryProof() || isNamed(each))
+        .filter(
+            each ->
+                each.namedByEveryProof() || isNamed(each) || (each.mayBeOmitted() && !intervals))
         .toList();
   }
 
@@ -139,6 +142,7 @@ final class SourceAgreement {
     boolean intervals = certificate.argument() instanceof Certificate.Intervals;
     return ofSource.stream()
         .filter(each -> !isNamed(each) && (each.namedByEveryProof() || !intervals))
+        .filter(each -> !each.mayBeOmitted())
         .filter(each -> !oldestFormat || each.kind() != Assumption.Kind.DATA_MODEL)
         // The checker uses these ranges only if the certificate names them.
         .filter(each -> !each.subject().equals(MathRanges.SUBJECT))

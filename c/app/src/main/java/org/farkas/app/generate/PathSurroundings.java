@@ -1,12 +1,15 @@
 package org.farkas.app.generate;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.farkas.app.CheckedProgram;
 import org.farkas.app.GenerateOptions;
 import org.farkas.model.NamedAssumption;
 import org.farkas.model.OpenReason;
+import org.farkas.proof.BuildCheck;
 import org.farkas.proof.SurroundingsCheck;
+import org.farkas.proof.query.Unit;
 import org.farkas.strategy.allpaths.PathsFound;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,8 +31,13 @@ final class PathSurroundings {
     if (found.infeasible() == 0) {
       return found;
     }
+    Unit unit = engine.checkable(function, options.shapes(), options.precondition());
+    Optional<String> doubt = new BuildCheck(unit).floatDoubt();
+    if (doubt.isPresent()) {
+      return found.withDoubt("some paths are impossible on this machine, but " + doubt.get());
+    }
     List<NamedAssumption> missing =
-        new SurroundingsCheck(engine.checkable(function, options.shapes(), options.precondition()))
+        new SurroundingsCheck(unit)
             .candidates().stream()
                 .filter(each -> !NOT_ASKED.contains(each.name()))
                 .filter(each -> options.contract().assumed().reason(each).isEmpty())
@@ -37,6 +45,7 @@ final class PathSurroundings {
     return missing.isEmpty()
         ? found
         : found.withDoubt(
-            "the infeasible prefixes may be " + new OpenReason.Conditional(missing).text());
+            "the infeasible prefixes may be "
+                + new OpenReason.Conditional(missing, List.of()).text());
   }
 }

@@ -1,9 +1,13 @@
 package org.farkas.proof.query;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.farkas.cfg.CallGraph;
 import org.farkas.exec.library.ForeignCode;
 import org.farkas.exec.library.Surroundings;
+import org.farkas.ir.Function;
 import org.farkas.ir.Module;
 import org.farkas.model.NamedAssumption;
 import org.farkas.source.CType;
@@ -71,5 +75,14 @@ public record Unit(
                             : LayoutBuilder.decayed(each.declaredType(), source.pointerBytes()),
                         each.variableRows()))
             .toList());
+  }
+
+  /** The functions with a body that it or its precondition may run. */
+  public List<Function> bodies() {
+    List<String> roots = Stream.concat(Stream.of(function.name()), precondition.stream()).toList();
+    return CallGraph.of(module).reachableFrom(roots).stream()
+        .flatMap(name -> Stream.ofNullable(module.functions().get(name)))
+        .filter(each -> !each.declaration())
+        .toList();
   }
 }

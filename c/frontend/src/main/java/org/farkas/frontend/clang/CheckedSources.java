@@ -288,7 +288,8 @@ final class CheckedSources {
         flags = flags.with(toolchain.with(overlay.flags()), flags.proofObstacle());
       }
     }
-    if (toolchain.compiler().isEmpty() && !(result instanceof CompilerReading.Same)) {
+    if ((toolchain.compiler().isEmpty() || toolchain.standIn())
+        && !(result instanceof CompilerReading.Same)) {
       withholdProofs("the code depends on its compiler, which is not installed");
     } else if (result instanceof CompilerReading.Different(List<SourceSpan> places)) {
       misread.addAll(places);

@@ -20,6 +20,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.FrontEndPass;
 import org.farkas.base.FullDisk;
 import org.farkas.base.SourceSpan;
+import org.farkas.cfg.linked.DependentFunctions;
 import org.farkas.cfg.linked.LinkerTables;
 import org.farkas.cfg.linked.NullableArrays;
 import org.farkas.cfg.linked.SettableVariables;
@@ -39,6 +40,7 @@ import org.farkas.frontend.clang.lowering.Initialisers;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.harness.script.Scripts;
 import org.farkas.ir.Module;
+import org.farkas.source.BuildDependence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.cpp.CppDoubles;
@@ -235,6 +237,7 @@ public final class ClangFrontEnd {
     List<Columns> columns = new ArrayList<>();
     List<SourceModel> models = new ArrayList<>();
     Set<String> yielding = new LinkedHashSet<>();
+    List<BuildDependence> dependences = new ArrayList<>(source.dependences());
     for (OtherFile other : read.get().others()) {
       SourceModel its = other.read().model();
       model = model.withCompilerChoices(its.compilerChoices());
@@ -243,6 +246,7 @@ public final class ClangFrontEnd {
       bitcodeFiles.add(other.bitcode());
       columns.add(other.read().columns());
       yielding.addAll(inline(its));
+      dependences.addAll(other.read().dependences());
     }
     ModuleLinker.Inline inline = new ModuleLinker.Inline(inline(model), yielding);
     BiFunction<List<Path>, Columns, ModuleLinker.Linked> link =
@@ -277,6 +281,7 @@ public final class ClangFrontEnd {
     return new Program(
         tables
             .described(settled, module)
+            .withCompilerChoices(DependentFunctions.in(module, dependences))
             .withStubs(StubAnalysis.of(settled, entries.stubs(), source.instrumented())),
         file,
         instrumented,

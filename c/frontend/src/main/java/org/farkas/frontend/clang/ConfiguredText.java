@@ -38,6 +38,7 @@ public record ConfiguredText(UserLines lines, List<String> semantics) {
     flags.target().map(CrossTarget::name).ifPresent(semantics::add);
     flags.proofObstacle().ifPresent(semantics::add);
     semantics.add(flags.replaced().toString());
+    semantics.add(flags.floats().name());
     semantics.add(flags.toolchain().identity());
     return new ConfiguredText(UserLines.of(run.output()), semantics);
   }

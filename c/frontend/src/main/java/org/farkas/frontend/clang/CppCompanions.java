@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.ContentHash;
 import org.farkas.base.FrontEndPass;
+import org.farkas.frontend.clang.ast.BuildDependences;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeLinker;
 import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
@@ -23,6 +24,7 @@ import org.farkas.frontend.clang.cpp.declared.LinkedSymbols;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.text.LineMarkers;
+import org.farkas.source.BuildDependence;
 import org.farkas.source.cpp.UnhashedText;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
@@ -41,6 +43,7 @@ final class CppCompanions {
   private final SequencedMap<Path, Compiled> files = new LinkedHashMap<>();
   private final Set<String> words = new HashSet<>();
   private final Set<String> usersFiles = new HashSet<>();
+  private final List<BuildDependence> dependences = new ArrayList<>();
   private Map<Path, Set<String>> functions = Map.of();
   private Optional<String> proofObstacle = Optional.empty();
 
@@ -62,6 +65,7 @@ final class CppCompanions {
       driver.expand(file, asTheBuildReads(file, driver, own.forLanguage(language), scratch), text);
       String expanded = Files.readString(text, StandardCharsets.ISO_8859_1);
       UserFiles.named(expanded).forEach(each -> usersFiles.add(each.toString()));
+      dependences.addAll(BuildDependences.ofWholeFile(file.toString(), expanded, flags));
       String users = usersLines(expanded);
       WORD.matcher(users).results().forEach(each -> words.add(each.group()));
       // The hashes of the program cover the user's lines, and not those of system headers.
@@ -143,6 +147,11 @@ final class CppCompanions {
                     compiled.symbols().needed(),
                     functions.getOrDefault(file, Set.of()))));
     return all;
+  }
+
+  /** The code that the build's compiler may give another meaning. */
+  List<BuildDependence> dependences() {
+    return dependences;
   }
 
   /** Why one of the files is not what the build compiles. */

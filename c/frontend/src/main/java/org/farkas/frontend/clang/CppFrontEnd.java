@@ -18,6 +18,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FrontEndPass;
 import org.farkas.cfg.WrittenVariables;
+import org.farkas.cfg.linked.DependentFunctions;
 import org.farkas.cfg.linked.SettableVariables;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeOutline;
@@ -170,7 +171,9 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
       sources.userFiles().forEach(each -> otherFiles.add(each.toString()));
     }
     return new Program(
-        settled(DroppedCode.withoutOmittedTargets(model, module), module, otherFiles),
+        settled(DroppedCode.withoutOmittedTargets(model, module), module, otherFiles)
+            .withCompilerChoices(DependentFunctions.in(module, source.dependences()))
+            .withCompilerChoices(DependentFunctions.in(module, others.dependences())),
         file,
         instrumented,
         others.all(),

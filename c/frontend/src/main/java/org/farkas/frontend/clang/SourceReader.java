@@ -16,11 +16,13 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerScope;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FrontEndPass;
 import org.farkas.frontend.clang.ast.AddressIdioms;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.BuildDependences;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
@@ -38,6 +40,7 @@ import org.farkas.frontend.clang.declarations.DeclarationReader;
 import org.farkas.frontend.clang.declarations.DeclarationReader.Declarations;
 import org.farkas.frontend.clang.declarations.FixedAddresses;
 import org.farkas.frontend.clang.declarations.FurtherTypes;
+import org.farkas.frontend.clang.declarations.GccDifferences;
 import org.farkas.frontend.clang.declarations.OpenEnds;
 import org.farkas.frontend.clang.declarations.PaddedInitialisers;
 import org.farkas.frontend.clang.declarations.PointeeUses;
@@ -60,6 +63,7 @@ import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.frontend.clang.text.PreprocessedText;
+import org.farkas.source.BuildDependence;
 import org.farkas.source.CompilerChoices;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.Imports;
@@ -154,7 +158,8 @@ final class SourceReader {
       String instrumented,
       Columns columns,
       MutatedText mutated,
-      Set<String> warnings) {}
+      Set<String> warnings,
+      List<BuildDependence> dependences) {}
 
   /**
    * Reads a file.
@@ -365,8 +370,10 @@ final class SourceReader {
     Probes probes =
         new Probes(original, text, onRequest.kinds(), onRequest.postcondition(), entries.units());
     MutantFinder mutants = new MutantFinder(original, text, onRequest.mutants());
+    GccDifferences ofGcc = new GccDifferences(flags.toolchain());
     finder.observe(
         node -> {
+          ofGcc.look(node);
           probes.look(node);
           mutants.look(node);
         });
@@ -481,6 +488,8 @@ final class SourceReader {
         MutatedText.ofC(text, macros, mutants.changes(), sites, volatileReads, instrumenter)
             .withMarked(
                 () -> Instrumenter.forSuites(text, sites, probed.before()) + probed.after()),
-        warnings);
+        warnings,
+        Stream.concat(BuildDependences.in(unit, text, flags).stream(), ofGcc.all().stream())
+            .toList());
   }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.farkas.model.Condition;
 import org.farkas.source.marks.UnmarkedCode;
 import org.junit.jupiter.api.Test;
@@ -199,5 +200,30 @@ class CompilerReadingTest {
 
     assertThat(program.unmarked()).extracting(UnmarkedCode::owner).containsExactly("nesting");
     assertThat(program.source().dataModel().proofObstacle()).isPresent();
+  }
+
+  @Test
+  void codeThatDependsOnAMissingHostCompilerGetsNoProofs() throws IOException {
+    String text = "int f(int a) {\n#ifdef __clang__\n  a++;\n#endif\n  return a > 1 ? 2 : 3;\n}\n";
+
+    assertThat(load(text, "--missing-compiler").source().dataModel().proofObstacle())
+        .contains("the code depends on its compiler, which is not installed");
+  }
+
+  @Test
+  void aPragmaThatOnlyGccReadsPreventsProofsOfTheCodeAfterIt() throws IOException {
+    Program program =
+        load(
+            """
+            int before(double x) { return x != x ? 2 : 3; }
+            #ifndef __clang__
+            #pragma GCC optimize("fast-math")
+            #endif
+            int after(double x) { return x != x ? 2 : 3; }
+            """);
+
+    assertThat(program.source().proofObstacle(Set.of("before"))).isEmpty();
+    assertThat(program.source().proofObstacle(Set.of("after")).orElseThrow())
+        .contains("#pragma GCC optimize");
   }
 }

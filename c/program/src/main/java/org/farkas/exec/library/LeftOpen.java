@@ -41,6 +41,27 @@ public final class LeftOpen {
           "sscanf",
           "vsscanf");
 
+  /** The models whose behaviour the standard or another assumption fixes. */
+  private static final Set<String> FULLY_NAMED =
+      Set.of(
+          "errno.c",
+          "memory.c",
+          "copies.c",
+          "bounded.c",
+          "comparisons.c",
+          "searches.c",
+          "fortified.c",
+          "ctype.c",
+          "integers.c",
+          "input.c",
+          "sorting.c",
+          "jumps.c",
+          "once.c",
+          "extended.c",
+          "verifier.c");
+
+  private static final Set<String> PLAIN_ALLOCATION = Set.of("malloc", "calloc", "realloc", "free");
+
   private LeftOpen() {}
 
   /** A result of which C says less than that it is this number. */
@@ -106,6 +127,16 @@ public final class LeftOpen {
   /** Whether a function compares elements by a function of the program's, in glibc's order. */
   public static boolean orders(String function) {
     return function.equals("qsort") || function.equals("bsearch");
+  }
+
+  /**
+   * Whether a function's model may follow glibc in a choice that has no assumption of its own, such
+   * as the meaning of {@code %[a-z]}.
+   */
+  public static boolean hasOtherChoices(String function) {
+    return LibraryModels.fileOf(function).filter(file -> !FULLY_NAMED.contains(file)).isPresent()
+        && !function.startsWith("__farkas_")
+        && !PLAIN_ALLOCATION.contains(function);
   }
 
   /** Whether what a function does depends on the locale. */

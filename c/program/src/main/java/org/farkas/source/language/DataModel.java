@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * @param target the embedded processor that the model stands for; empty if there is none
  * @param proofObstacle why no proof in this model holds for that processor
  * @param guessedFlags whether the project has a build that has not confirmed the flags
+ * @param floats how the build may evaluate floating-point code
  */
 @NullMarked
 public record DataModel(
@@ -21,9 +22,10 @@ public record DataModel(
     boolean shortEnums,
     String target,
     Optional<String> proofObstacle,
-    boolean guessedFlags) {
+    boolean guessedFlags,
+    FloatMode floats) {
   public DataModel(int pointerBytes, boolean signedChar) {
-    this(pointerBytes, signedChar, false, "", Optional.empty(), false);
+    this(pointerBytes, signedChar, false, "", Optional.empty(), false, FloatMode.STRICT);
   }
 
   /** The model of an x86 program that is compiled with these flags. */
@@ -38,12 +40,20 @@ public record DataModel(
           };
     }
     boolean shortEnums = flags.lastIndexOf("-fshort-enums") > flags.lastIndexOf("-fno-short-enums");
-    return new DataModel(pointerBytes, signedChar, shortEnums, "", Optional.empty(), false);
+    return new DataModel(
+        pointerBytes, signedChar, shortEnums, "", Optional.empty(), false, FloatMode.STRICT);
   }
 
   /** The same model as a stand-in for an embedded processor. */
   public DataModel standingFor(String processor, Optional<String> obstacle, boolean guessed) {
-    return new DataModel(pointerBytes, signedChar, shortEnums, processor, obstacle, guessed);
+    return new DataModel(
+        pointerBytes, signedChar, shortEnums, processor, obstacle, guessed, floats);
+  }
+
+  /** The same model in a build that may evaluate floating-point code in this way. */
+  public DataModel with(FloatMode mode) {
+    return new DataModel(
+        pointerBytes, signedChar, shortEnums, target, proofObstacle, guessedFlags, mode);
   }
 
   /** The model in words, if it stands for an embedded processor. */

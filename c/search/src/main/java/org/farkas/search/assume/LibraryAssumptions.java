@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.farkas.exec.library.LeftOpen;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.MathRanges;
+import org.farkas.exec.library.OpaqueCalls;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -39,6 +40,8 @@ final class LibraryAssumptions {
   private final Map<LeftOpen.Result, Set<String>> results = new EnumMap<>(LeftOpen.Result.class);
   private final Set<String> orders = new TreeSet<>();
   private final Set<String> locale = new TreeSet<>();
+  private final Set<String> choices = new TreeSet<>();
+  private final Set<String> endings = new TreeSet<>();
 
   private LibraryAssumptions(UnitCode unit) {
     this.unit = unit;
@@ -65,6 +68,8 @@ final class LibraryAssumptions {
               false));
     }
     VerdictAssumptions.name(found.locale, AssumptionTemplate.C_LOCALE, result);
+    VerdictAssumptions.name(found.choices, AssumptionTemplate.LIBRARY_CHOICES, result);
+    VerdictAssumptions.name(found.endings, AssumptionTemplate.NO_RETURN, result);
     return result;
   }
 
@@ -119,6 +124,13 @@ final class LibraryAssumptions {
       return;
     }
 
+    if (LeftOpen.hasOtherChoices(name)) {
+      choices.add(LibraryNames.spelled(name));
+    }
+    if (OpaqueCalls.endsRun(name)
+        && unit.source().function(name).filter(it -> !it.fromSystemHeader()).isPresent()) {
+      endings.add(name);
+    }
     if (LeftOpen.orders(name)) {
       orders.add(name);
     }

@@ -2,6 +2,7 @@ package org.farkas.search.assume;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.exec.library.LibraryModels;
 import org.farkas.ir.Block;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Operands;
@@ -32,6 +33,12 @@ final class ProcessorAssumptions {
     }
     if (blocks.stream().anyMatch(ProcessorAssumptions::comparesAndExchanges)) {
       result.add(AssumptionTemplate.NO_SPURIOUS_FAILURE.of());
+    }
+    if (unit.functions().stream()
+        .filter(name -> !LibraryModels.owns(name))
+        .flatMap(name -> unit.module().functions().get(name).instructions())
+        .anyMatch(Instruction.FloatBinary.class::isInstance)) {
+      result.add(AssumptionTemplate.ROUNDING.of());
     }
     return result;
   }

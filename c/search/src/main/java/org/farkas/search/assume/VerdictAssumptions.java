@@ -84,6 +84,7 @@ public final class VerdictAssumptions {
       result.add(AssumptionTemplate.BIT_FIELDS.of());
     }
     result.addAll(ProcessorAssumptions.of(unit));
+    name(PollingLoops.in(unit), AssumptionTemplate.NO_RACE_IN_LOOP, result);
     name(weakDefinitions(unit), AssumptionTemplate.WEAK_DEFINITIONS, result);
     result.addAll(LibraryAssumptions.of(unit));
     name(BrokenPromises.in(unit), AssumptionTemplate.NO_REMOVED_CALLS, result);

@@ -254,8 +254,8 @@ class VerdictAssumptionsTest {
     assertThat(leftOpen("int unit(int c) { return toupper(c) == 'A' && c == 'a'; }"))
         .containsExactly("locale of toupper");
     assertThat(leftOpen("int unit(char b[9], int n) { return sprintf(b, \"%d\", n) == 1 && n; }"))
-        .isEmpty();
+        .containsExactly("implementation of the C library's sprintf");
     assertThat(leftOpen("int unit(char b[9]) { return sprintf(b, \"%.1f\", 2.5) == 3 && b[0]; }"))
-        .containsExactly("locale of sprintf");
+        .containsExactly("locale of sprintf", "implementation of the C library's sprintf");
   }
 }

@@ -66,7 +66,7 @@ public record BuildCompiler(String name, Optional<Path> installed, Path folder) 
 
   /** A command's normalized flags, with those that its compiler implies. */
   public List<String> complete(List<String> flags, Language language) {
-    List<String> all = asItAnswers(flags).orElseGet(() -> asItIsNamed(flags));
+    List<String> all = asItAnswers(flags).orElseGet(() -> withFloatAbiOfClang(asItIsNamed(flags)));
     // Only gcc has short enums by default.
     boolean wideEnums =
         name.contains("clang") && CrossTarget.of(all).filter(CrossTarget::shortEnums).isPresent();
@@ -104,7 +104,26 @@ public record BuildCompiler(String name, Optional<Path> installed, Path folder) 
       return Optional.of(joined(implied, flags));
     }
     String triple = given.or(query::triple).or(this::prefix).orElse("unknown");
-    return Optional.of(forTarget(triple, model.get(), macros, flags));
+    return Optional.of(forTarget(triple, model.get(), macros, withFloatAbi(macros, flags)));
+  }
+
+  /** Names the floating-point ABI of an Arm compiler whose default uses the processor's unit. */
+  private static List<String> withFloatAbi(Map<String, String> macros, List<String> flags) {
+    if (!macros.containsKey("__arm__")
+        || !macros.containsKey("__ARM_FP")
+        || flags.stream().anyMatch(flag -> flag.matches("-mfloat-abi=.*|-m(soft|hard)-float"))) {
+      return flags;
+    }
+    String abi = macros.containsKey("__ARM_PCS_VFP") ? "hard" : "softfp";
+    return joined(List.of("-mfloat-abi=" + abi), flags);
+  }
+
+  /** Unlike gcc, clang uses the floating-point unit of an Arm processor by default. */
+  private List<String> withFloatAbiOfClang(List<String> flags) {
+    return name.contains("clang")
+            && CrossTarget.of(flags).filter(CrossTarget::hasDefaultSoftFloat).isPresent()
+        ? joined(List.of("-mfloat-abi=softfp"), flags)
+        : flags;
   }
 
   private static boolean isThisMachine(Map<String, String> macros) {
@@ -132,9 +151,12 @@ public record BuildCompiler(String name, Optional<Path> installed, Path folder) 
     if (known.isPresent()) {
       return known.get();
     }
-    return (triple.isEmpty() && isUsualName(name)) || CrossTarget.of(flags).isPresent()
-        ? flags
-        : joined(flags, List.of(NotModelled.compiler(name)));
+    if (CrossTarget.of(flags).isPresent()) {
+      return flags;
+    }
+    boolean plain = triple.isEmpty() && isUsualName(name);
+    return joined(
+        flags, List.of(plain ? NotModelled.MISSING_COMPILER : NotModelled.compiler(name)));
   }
 
   private Optional<String> prefix() {

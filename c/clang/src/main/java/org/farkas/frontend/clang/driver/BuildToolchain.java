@@ -20,6 +20,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param clang Farkas's own
  * @param compiler empty if this machine lacks it
+ * @param standIn whether the build names a compiler that is not installed, and this is the usual
+ *     one
  * @param named the name or path of the compiler for suites; empty if it is the usual one
  * @param macros its predefined macros; for a missing cross-compiler, those of the machine's gcc
  * @param clangFlags what Farkas's clang needs to read the same headers and lines
@@ -30,6 +32,7 @@ public record BuildToolchain(
     Path clang,
     Optional<Path> compiler,
     boolean cross,
+    boolean standIn,
     String named,
     Map<String, String> macros,
     List<String> clangFlags) {
@@ -41,7 +44,8 @@ public record BuildToolchain(
 
   /** A toolchain of which only a clang is known. */
   public static BuildToolchain ofClang(Language language, Path clang) {
-    return new BuildToolchain(language, clang, Optional.empty(), false, "", Map.of(), List.of());
+    return new BuildToolchain(
+        language, clang, Optional.empty(), false, false, "", Map.of(), List.of());
   }
 
   /** The toolchain of a file with these flags. */
@@ -74,6 +78,7 @@ public record BuildToolchain(
         ClangTools.unpacked().clang(),
         facts.isPresent() ? compiler : Optional.empty(),
         cross,
+        flags.contains(NotModelled.MISSING_COMPILER),
         named,
         asked.map(CompilerFacts::macros).orElse(Map.of()),
         cross || facts.isEmpty()
@@ -152,7 +157,7 @@ public record BuildToolchain(
   /** The same with more flags for Farkas's clang. */
   public BuildToolchain with(List<String> more) {
     List<String> all = Stream.concat(clangFlags.stream(), more.stream()).toList();
-    return new BuildToolchain(language, clang, compiler, cross, named, macros, all);
+    return new BuildToolchain(language, clang, compiler, cross, standIn, named, macros, all);
   }
 
   public boolean isGcc() {

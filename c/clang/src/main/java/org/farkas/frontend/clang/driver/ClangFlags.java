@@ -9,12 +9,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.language.DataModel;
+import org.farkas.source.language.FloatMode;
 import org.farkas.source.language.Language;
 
 /**
  * The user's flags, freed of what names outputs or changes how code is generated rather than what
  * it means, so that a line copied from a build works.
  *
+ * @param given as the build gives them to its compiler
  * @param original for the file as it is
  * @param preprocessed for its preprocessed text: without files that are included by flag, and
  *     without flags about warnings
@@ -25,6 +27,7 @@ import org.farkas.source.language.Language;
  * @param guessed whether the project has a build that has not confirmed the flags
  */
 public record ClangFlags(
+    List<String> given,
     List<String> original,
     List<String> preprocessed,
     Optional<String> inputCharset,
@@ -136,6 +139,7 @@ public record ClangFlags(
       preprocessed.addAll(SSE_FLOATS);
     }
     return new ClangFlags(
+        given,
         original,
         preprocessed,
         charset,
@@ -164,7 +168,7 @@ public record ClangFlags(
   /** The same with another toolchain and obstacle. */
   public ClangFlags with(BuildToolchain other, Optional<String> obstacle) {
     return new ClangFlags(
-        original, preprocessed, inputCharset, target, obstacle, guessed, replaced, other);
+        given, original, preprocessed, inputCharset, target, obstacle, guessed, replaced, other);
   }
 
   /** The same for a linked file, which may be in the other language. */
@@ -177,6 +181,7 @@ public record ClangFlags(
   /** The same with other lists. */
   ClangFlags withLists(List<String> forOriginal, List<String> forPreprocessed) {
     return new ClangFlags(
+        given,
         forOriginal,
         forPreprocessed,
         inputCharset,
@@ -195,7 +200,13 @@ public record ClangFlags(
   public DataModel dataModel(int pointerBytes, Optional<String> obstacle) {
     return DataModel.of(pointerBytes, original)
         .standingFor(
-            target.map(CrossTarget::name).orElse(""), obstacle.or(() -> proofObstacle), guessed);
+            target.map(CrossTarget::name).orElse(""), obstacle.or(() -> proofObstacle), guessed)
+        .with(floats());
+  }
+
+  /** How the build may evaluate floating-point code. */
+  public FloatMode floats() {
+    return FloatModes.of(given, toolchain);
   }
 
   /** Whether clang never gets a flag. */
@@ -220,6 +231,7 @@ public record ClangFlags(
     ClangFlags sorted = of(others);
     ReplacedFlags replaced = sorted.replaced.forCpp(flags);
     return new ClangFlags(
+            flags,
             sorted.original,
             sorted.preprocessed,
             sorted.inputCharset,

@@ -29,6 +29,10 @@ record CompilerQuery(Path program, Path folder) {
 
   private static final Map<String, CompilerFacts> FACTS = new ConcurrentHashMap<>();
 
+  /** Has the compiler {@code $0} fail unless it knows the attribute {@code $1}. */
+  private static final String ATTRIBUTE_PROBE =
+      "printf '#if !__has_attribute(%s)\\n#error\\n#endif\\n' \"$1\" | \"$0\" -E -x c -";
+
   static CompilerQuery ofBuiltInClang() {
     return new CompilerQuery(ClangTools.unpacked().clang(), Path.of(""));
   }
@@ -58,6 +62,12 @@ record CompilerQuery(Path program, Path folder) {
   /** Whether its driver takes these flags. Nothing is compiled. */
   boolean accepts(List<String> flags) {
     return answer(flags, "-###", "-c", "-x", "c", "/dev/null").isPresent();
+  }
+
+  /** Whether it knows the GNU attribute of a name, which must be an identifier. */
+  boolean hasAttribute(String name) {
+    List<String> command = List.of("sh", "-c", ATTRIBUTE_PROBE, program.toString(), name);
+    return ANSWERS.computeIfAbsent(command, this::output).isPresent();
   }
 
   private Optional<String> answer(List<String> flags, String... query) {

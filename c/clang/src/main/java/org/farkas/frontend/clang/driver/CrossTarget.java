@@ -189,6 +189,13 @@ public record CrossTarget(
     return FlagMeanings.inexactFloats(options);
   }
 
+  /** Whether it is an Arm target for which no flag overrides gcc's default of software floats. */
+  boolean hasDefaultSoftFloat() {
+    return family == Family.ARM
+        && !triple.endsWith("hf")
+        && options.stream().noneMatch(flag -> flag.matches("-mfloat-abi=.*|-m(soft|hard)-float"));
+  }
+
   /** The flags with which clang predefines this target's macros. */
   List<String> clangFlags() {
     String forClang =
@@ -203,6 +210,9 @@ public record CrossTarget(
     List<String> flags = new ArrayList<>(List.of("--target=" + (detailed ? triple : forClang)));
     if (shortEnums()) {
       flags.add("-fshort-enums");
+    }
+    if (hasDefaultSoftFloat()) {
+      flags.add("-mfloat-abi=soft");
     }
     options.stream().filter(PROCESSOR.asMatchPredicate()).forEach(flags::add);
     return flags;

@@ -24,6 +24,9 @@ public final class NotModelled {
   /** Marks flags that no build has confirmed. Proofs are still made, and name this. */
   public static final String GUESSED = "--guessed-flags";
 
+  /** Marks the flags of a plain gcc or clang that is not installed. */
+  static final String MISSING_COMPILER = "--missing-compiler";
+
   /** What later steps read themselves, and report if it is wrong. */
   private static final Pattern KNOWN =
       Pattern.compile("(?s)-([IDUOWxi]|-?(std|target|sysroot)=|finput-charset=).*");
@@ -35,7 +38,7 @@ public final class NotModelled {
   }
 
   static boolean isMark(String flag) {
-    return Stream.of(COMPILER, FLAG, CONFIGURATION, GUESSED, BuildToolchain.MARK)
+    return Stream.of(COMPILER, FLAG, CONFIGURATION, GUESSED, MISSING_COMPILER, BuildToolchain.MARK)
         .anyMatch(flag::startsWith);
   }
 

@@ -32,7 +32,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record UserLines(Map<Path, List<NavigableMap<Integer, String>>> inclusions) {
   /** Compilers print these differently, and they change no code. */
-  private static final Pattern IGNORED = Pattern.compile("\\s*(#\\s*pragma(?!\\s+pack).*)?");
+  private static final Pattern IGNORED =
+      Pattern.compile(
+          "\\s*(#\\s*pragma(?!\\s+(pack|%s|GCC\\s+%s)).*)?"
+              .formatted(CompilerSpecifics.LAYOUT_PRAGMA, CompilerSpecifics.MEANINGFUL_OPTION));
 
   private static final Pattern BLANKS = Pattern.compile("\\s+");
   private static final Pattern DIRECTIVE = Pattern.compile("(?s)\\s*#(?!\\s*pragma).*");
@@ -42,7 +45,8 @@ public record UserLines(Map<Path, List<NavigableMap<Integer, String>>> inclusion
   private static final Pattern MEANINGFUL =
       Pattern.compile(
           "packed|aligned|mode|vector_size|cleanup|alias|weak|structor|storage_order|transparent"
-              + "|_struct|no_unique_address|assume");
+              + "|_struct|no_unique_address|assume|hardbool|noinit|persistent|\\bcopy\\b|"
+              + CompilerSpecifics.MEANINGFUL_OPTION);
 
   /** Reads an output with one byte a char. */
   public static UserLines of(String output) {

@@ -66,4 +66,22 @@ class CrossFlagsTest {
     assertThat(CrossFlags.forHost(List.of("-mthumb", "-isystem", newlib.toString(), "-Ia")))
         .endsWith("-Ia", "-idirafter", newlib.toString());
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "arm-none-eabi-gcc -mcpu=cortex-m4, false",
+    "arm-none-eabi-gcc -mcpu=cortex-m4 -mfpu=fpv4-sp-d16 -mfloat-abi=hard, true",
+    "clang --target=arm-none-eabi -mcpu=cortex-m4, true"
+  })
+  void theFloatingPointUnitIsUsedOnlyIfTheCompilerWouldUseIt(String command, boolean used) {
+    List<String> forClang = CrossTarget.of(flags(command)).orElseThrow().clangFlags();
+    assertThat(CompilerQuery.ofBuiltInClang().macros(forClang).containsKey("__ARM_FP"))
+        .isEqualTo(used);
+  }
+
+  @Test
+  void theUsualCompilerOnlyStandsInForOneThatIsNotInstalled() {
+    assertThat(BuildToolchain.of(Language.C, flags("clang -DA")).standIn()).isTrue();
+    assertThat(BuildToolchain.of(Language.C, List.of("-DA")).standIn()).isFalse();
+  }
 }

@@ -77,7 +77,17 @@ final class MemoryReader {
         LLVM.LLVMGetAlignment(instruction),
         local.map(LocalNames.Local::name).orElse(""),
         local.filter(LocalNames.Local::inLoop).isPresent(),
+        LLVM.LLVMGetTypeKind(type) == LLVM.LLVMStructTypeKind ? firstMember(instruction) : "",
         where);
+  }
+
+  /** The IR has no instruction for the address of that member, so its name would be lost. */
+  private static String firstMember(LLVMValueRef structure) {
+    return Llvm.users(structure).stream()
+        .filter(each -> structure.equals(Transparent.source(each)))
+        .map(Llvm::name)
+        .findFirst()
+        .orElse("");
   }
 
   private Instruction address(LLVMValueRef instruction, List<Instruction> out) {

@@ -19,6 +19,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.Resources;
 import org.farkas.cfg.edges.FlowGraphs;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.BuildDependences;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.ast.TranslationUnit;
@@ -39,6 +40,7 @@ import org.farkas.frontend.clang.cpp.stubs.OutsideEffects;
 import org.farkas.frontend.clang.cpp.stubs.StubContext;
 import org.farkas.frontend.clang.cpp.stubs.StubPlan;
 import org.farkas.frontend.clang.cpp.stubs.StubText;
+import org.farkas.frontend.clang.declarations.GccDifferences;
 import org.farkas.frontend.clang.declarations.OpenEnds;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.flow.FlowGraphReader;
@@ -53,6 +55,7 @@ import org.farkas.frontend.clang.text.Columns;
 import org.farkas.harness.FileHarness;
 import org.farkas.harness.script.Scripts;
 import org.farkas.model.Mutant;
+import org.farkas.source.BuildDependence;
 import org.farkas.source.CompilerChoices;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
@@ -105,6 +108,7 @@ public final class CppSource {
 
   private final DataModel dataModel;
   private final boolean effectiveTypes;
+  private final List<BuildDependence> dependences;
 
   private final Optional<Supplier<EntryWriter>> legacy;
 
@@ -148,7 +152,9 @@ public final class CppSource {
           uses.look(node);
           seen.look(node);
         };
-    finder.observe(effects.andThen(registrations::look).andThen(mutantFinder::look));
+    GccDifferences ofGcc = new GccDifferences(flags.toolchain());
+    finder.observe(
+        effects.andThen(registrations::look).andThen(mutantFinder::look).andThen(ofGcc::look));
     FlowGraphReader flow = FlowGraphReader.ofCpp(text, original, declarations.definitions());
     Map<String, AstNode> named = new LinkedHashMap<>();
     for (AstNode node : declarations.definitions()) {
@@ -168,6 +174,9 @@ public final class CppSource {
         .initialised()
         .forEach(each -> finder.skipLambdas(CppNames.qualified(each.cursor()), each));
     finder.finish();
+    dependences =
+        Stream.concat(BuildDependences.in(unit, text, flags).stream(), ofGcc.all().stream())
+            .toList();
     declarations.addInstances(
         types, entries.cpp(), uses::enter, ((Consumer<AstNode>) uses::look).andThen(thrown::look));
     graphs = flow.graphs(finder);
@@ -325,6 +334,11 @@ public final class CppSource {
   /** The stubs, fakes and variables that stand for the rest of the program. */
   public CppDoubles doubles() {
     return doubles.doubles();
+  }
+
+  /** The code that the build's compiler may give another meaning. */
+  public List<BuildDependence> dependences() {
+    return dependences;
   }
 
   public Columns columns() {

@@ -94,6 +94,7 @@ public final class Dialect {
     TokenEdits tokens = new TokenEdits(preprocessed);
     renameAttributes(tokens);
     TargetValues.declaration(tokens).ifPresent(obstacles::add);
+    TargetValues.overlap(tokens).ifPresent(obstacles::add);
     if (!errors.isEmpty()) {
       learnKeywords(tokens);
     }

@@ -94,9 +94,21 @@ class DialectTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"char a @ 0x25; char b @ 0x25;", "unsigned char xdata buffer[4];"})
+  @ValueSource(
+      strings = {
+        "char a @ 0x25; char b @ 0x25;",
+        "unsigned char xdata buffer[4];",
+        "int a @ 0x2000; int f(void) { return *(int *)0x2000; }",
+        "sbit LED = P1^0;"
+      })
   void someDialectsGetNoProofs(String text) {
     assertThat(afterErrors(text).proofObstacle()).isPresent();
+  }
+
+  @Test
+  void aPointerFarFromAPlacedVariableKeepsItsProofs() {
+    String text = "int a @ 0x2000; int f(void) { return *(int *)0x40000000; }";
+    assertThat(afterErrors(text).proofObstacle()).isEmpty();
   }
 
   @ParameterizedTest

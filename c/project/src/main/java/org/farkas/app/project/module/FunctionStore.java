@@ -30,6 +30,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.output.OutputFile;
+import org.farkas.proof.BuildCheck;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.SuiteStore;
 import org.farkas.search.Candidate;
@@ -205,13 +206,17 @@ final class FunctionStore {
     scope.targets().forEach(target -> settings.add(module.key(target)));
     // In C++ they follow from the code and the settings, and take long to find.
     if (!module.has(Trait.GENERATED_ENTRIES)) {
-      module
-          .engine
-          .assumptions(function, options.shapes(), options.precondition())
+      module.engine.assumptions(function, options.shapes(), options.precondition()).stream()
+          .filter(each -> !each.mayBeOmitted())
           .forEach(each -> settings.add(each.toString()));
     } else {
       module.engine.source().dataModel().proofObstacle().ifPresent(settings::add);
     }
+    // An earlier release may have stored proofs that do not hold for the build.
+    new BuildCheck(module.engine.checkable(function, options.shapes(), options.precondition()))
+        .doubt()
+        .filter(_ -> module.engine.source().dataModel().proofObstacle().isEmpty())
+        .ifPresent(_ -> settings.add("the build may differ"));
     List<UnitCode> units =
         Stream.concat(Stream.of(function), options.precondition().stream())
             .map(each -> module.engine.unit(each, options.shapes()))
