@@ -12,6 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
+import org.farkas.exec.semantics.Requirement;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.Terms;
@@ -79,6 +81,12 @@ final class Run {
   /** Undefined behaviour that programs often rely on. The versions must agree even then. */
   final List<Term> flaws = new ArrayList<>();
 
+  /** The flaws of arithmetic, by their kinds and places. */
+  final Map<String, Term> undefinedArithmetic = new LinkedHashMap<>();
+
+  /** Why the first floating-point result that may differ in the real build may do so. */
+  Optional<String> uncertainFloat = Optional.empty();
+
   Term beyondBound;
 
   /** The world in which it ends without returning, if it does. */
@@ -120,6 +128,13 @@ final class Run {
 
   void prefer(State state, Term condition) {
     flaws.add(terms.and(state.guard, terms.not(condition)));
+  }
+
+  /** Undefined arithmetic does not stop a real program, which goes on with some result. */
+  void prefer(State state, Requirement requirement, SourceSpan where) {
+    prefer(state, requirement.holds());
+    undefinedArithmetic.merge(
+        requirement.kind().label() + " at " + where.fileAndLine(), flaws.getLast(), terms::or);
   }
 
   Term defined() {

@@ -155,6 +155,10 @@ public final class SameCheck {
           || changed.is(name, Definition.Trait.LOW_LEVEL)) {
         throw new Unrepresented("assembly or atomic operations");
       }
+      Optional<String> hazard = BuildHazards.between(old, one.name(), changed, other.name());
+      if (hazard.isPresent()) {
+        return new Result(hazard, 0, List.of(), _ -> false, false);
+      }
       if (!affected.contains(name)) {
         return new Result(Optional.empty(), 0, List.of(), _ -> false, false);
       }
@@ -233,13 +237,16 @@ public final class SameCheck {
             .filter(it -> !questions.refutesQuickly(terms.and(given, it.getValue())))
             .findFirst()
             .flatMap(it -> unsupported(it.getKey()))
+            .or(() -> old.uncertainFloat.or(() -> changed.uncertainFloat))
             .or(() -> paired ? Optional.empty() : Optional.of("its loops do not run in step"))
             .or(
                 () ->
-                    questions.obstacle(
+                    difference(
+                        old,
                         terms.and(
                             within,
                             terms.not(terms.and(invariants.inStep(), agree(one, other, result)))),
+                        questions,
                         loops > 0
                             ? "no invariant of its loops was found"
                             : "the versions may differ for some state of memory or behaviour of"
@@ -271,6 +278,25 @@ public final class SameCheck {
         List.of(),
         helps,
         false);
+  }
+
+  /** Why a difference is not refuted. It names undefined arithmetic if only that allows one. */
+  private static Optional<String> difference(
+      Run old, Term differs, Questions questions, String ifPossible) {
+    TermContext terms = old.terms;
+    Optional<String> obstacle = questions.obstacle(differs, ifPossible);
+    if (!obstacle.equals(Optional.of(ifPossible))
+        || old.undefinedArithmetic.isEmpty()
+        || !questions.refutesQuickly(
+            terms.and(differs, terms.not(terms.any(List.copyOf(old.undefinedArithmetic.values())))),
+            Symbols.Level.FLOATS)) {
+      return obstacle;
+    }
+    return old.undefinedArithmetic.entrySet().stream()
+        .filter(it -> !questions.refutesQuickly(terms.and(differs, it.getValue())))
+        .findFirst()
+        .map(it -> "the versions may differ where the old one is undefined: " + it.getKey())
+        .or(() -> obstacle);
   }
 
   private static Term added(TermContext terms, List<Term> before, List<Term> after) {

@@ -3,12 +3,17 @@ package org.farkas.proof.same;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.exec.library.ForeignCode;
 import org.farkas.exec.semantics.ConcreteFloats;
 import org.farkas.exec.semantics.Meaning;
+import org.farkas.exec.semantics.Requirement;
+import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.ir.Instruction;
+import org.farkas.ir.Instruction.BinaryOperator;
 import org.farkas.ir.Instruction.FloatOperator;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Type;
@@ -21,6 +26,16 @@ import org.jspecify.annotations.NullMarked;
 /** Executes the instructions that are no calls. */
 @NullMarked
 record Steps(Run run, Addresses addresses, Storage storage) {
+  /** The undefined arithmetic that does not crash, so that programs may rely on its results. */
+  private static final Set<UndefinedKind> SURVIVED =
+      Set.of(
+          UndefinedKind.SIGNED_OVERFLOW,
+          UndefinedKind.SHIFT_AMOUNT,
+          UndefinedKind.FLOAT_TO_INTEGER);
+
+  private static final Set<BinaryOperator> SHIFTS =
+      Set.of(BinaryOperator.SHL, BinaryOperator.LSHR, BinaryOperator.ASHR);
+
   Word value(State state, Value value) {
     return value instanceof Value.Register it
         ? state.register(it.index())
@@ -123,7 +138,14 @@ record Steps(Run run, Addresses addresses, Storage storage) {
     List<Term> bits =
         operands.stream().map(it -> keepsArea ? it.bits() : run.released(it)).toList();
     Meaning meaning = FlatRegisters.meaning(run.symbols.data, instruction, bits);
-    meaning.requirements().forEach(it -> run.require(state, it.holds()));
+    for (Requirement each : meaning.requirements()) {
+      if (SURVIVED.contains(each.kind())) {
+        run.prefer(state, each, instruction.where());
+      } else {
+        run.require(state, each.holds());
+      }
+    }
+    run.uncertainFloat = run.uncertainFloat.or(() -> run.version.floats().reason(instruction));
     return switch (instruction) {
       case Instruction.PointerAdd it -> {
         if (it.inBounds()) {
@@ -131,12 +153,39 @@ record Steps(Run run, Addresses addresses, Storage storage) {
         }
         yield first.with(meaning.result());
       }
+      case Instruction.Binary it when SHIFTS.contains(it.operator()) ->
+          run.word(
+              FlatRegisters.meaning(
+                      run.symbols.data, it, List.of(bits.getFirst(), masked(bits.getLast())))
+                  .result());
       case Instruction.FloatBinary it -> arithmetic(it.operator(), bits, meaning.result());
       case Instruction.Convert it when it.conversion().name().contains("FLOAT") ->
           floating(
-              new SmtText.Applied(it.conversion().name(), bits, false), width, meaning.result());
+              new SmtText.Applied(it.conversion().name(), bits, false),
+              width,
+              converted(it, bits, meaning));
       default -> run.word(meaning.result());
     };
+  }
+
+  /** The amount by which the processor shifts; it differs only if the shift is undefined. */
+  private Term masked(Term amount) {
+    int width = amount.widthBits();
+    return Integer.bitCount(width) == 1
+        ? run.terms.make(Operator.AND, amount, run.terms.constant(width, width - 1))
+        : amount;
+  }
+
+  /** A number that does not fit gives an unknown result, which only equal conversions share. */
+  private Term converted(Instruction.Convert conversion, List<Term> operands, Meaning meaning) {
+    Term fits = run.terms.all(meaning.requirements().stream().map(Requirement::holds).toList());
+    return fits.isTrue()
+        ? meaning.result()
+        : run.terms.ite(
+            fits,
+            meaning.result(),
+            run.symbols.apply(
+                "unfit " + conversion.conversion(), meaning.result().widthBits(), operands));
   }
 
   /** Gives the usual spellings of one exact operation the same term. */

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.farkas.cfg.CallGraph;
 import org.farkas.exec.library.ForeignCode;
 import org.farkas.exec.semantics.BitFunction;
+import org.farkas.exec.semantics.Requirement;
+import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.Barrier;
@@ -163,8 +165,12 @@ record UnfollowedCalls(Run run, Steps steps) {
             bits.get() == BitFunction.ABSOLUTE
                 ? BigInteger.ONE.shiftLeft(width - 1)
                 : BigInteger.ZERO;
-        run.require(
-            state, terms.not(terms.eq(arguments.getFirst(), terms.constant(width, excluded))));
+        Term fine = terms.not(terms.eq(arguments.getFirst(), terms.constant(width, excluded)));
+        if (bits.get() == BitFunction.ABSOLUTE) {
+          run.prefer(state, new Requirement(fine, UndefinedKind.SIGNED_OVERFLOW), call.where());
+        } else {
+          run.require(state, fine);
+        }
       }
       return Optional.of(run.word(bits.get().apply(terms, arguments.subList(0, arity))));
     }

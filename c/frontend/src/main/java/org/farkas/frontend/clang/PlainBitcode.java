@@ -28,10 +28,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param files the file and its headers, without system headers
  * @param flags those with which clang has read it
+ * @param build those of the build, with its compiler
  */
 @NullMarked
 public record PlainBitcode(
-    Path bitcode, BitcodeSymbols symbols, List<Path> files, List<String> flags) {
+    Path bitcode, BitcodeSymbols symbols, List<Path> files, List<String> flags, ClangFlags build) {
 
   /**
    * Compiles a file.
@@ -83,7 +84,7 @@ public record PlainBitcode(
       driver.compilePlain(file, used, last, bitcode, rule);
     }
     ClangTools.loadLibraries();
-    return new PlainBitcode(bitcode, BitcodeSymbols.of(bitcode), prerequisites(rule), used);
+    return new PlainBitcode(bitcode, BitcodeSymbols.of(bitcode), prerequisites(rule), used, flags);
   }
 
   private static boolean compiles(Runnable compilation) {

@@ -3,6 +3,8 @@ package org.farkas.app.diff.c;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.base.ContentHash;
+import org.farkas.cfg.UncertainFloats;
 import org.farkas.frontend.clang.PlainBitcode;
+import org.farkas.frontend.clang.SourceOutline;
 import org.farkas.frontend.clang.bitcode.BitcodeReader;
 import org.farkas.frontend.clang.bitcode.Definitions;
 import org.farkas.ir.Definition;
@@ -24,6 +28,8 @@ import org.farkas.ir.Module;
 import org.farkas.proof.same.Version;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.SourceFacts;
+import org.farkas.source.language.FloatMode;
 import org.jspecify.annotations.NullMarked;
 
 /** One version of a source file, compiled without marks. */
@@ -110,7 +116,30 @@ record FileCode(Input input, PlainBitcode bitcode, Map<String, Definition> defin
     return all;
   }
 
-  static Version linked(List<FileCode> files) {
+  /** By the symbol of a function, what its compiled code does not show. */
+  Map<String, SourceFacts> facts(SourceOutline outline) {
+    Map<String, SourceFacts> all = new HashMap<>();
+    definitions.forEach(
+        (name, it) -> {
+          if (it.where().line() > 0) {
+            all.put(name, outline.factsAt(it.where()));
+          }
+        });
+    return all;
+  }
+
+  /** Reads the file again from the folder in which it was compiled. */
+  SourceOutline outline(Path root) {
+    try {
+      return SourceOutline.of(root.resolve(input.file()), bitcode);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Links files, with their outlines in the same order. */
+  static Version linked(List<FileCode> files, List<SourceOutline> outlines) {
+    Map<String, SourceFacts> facts = new HashMap<>();
     Map<String, Definition> definitions = joined(files);
     SequencedMap<String, Function> functions = new LinkedHashMap<>();
     SequencedMap<String, Global> globals = new LinkedHashMap<>();
@@ -125,8 +154,24 @@ record FileCode(Input input, PlainBitcode bitcode, Map<String, Definition> defin
       part.globals().values().stream()
           .filter(it -> counts.test(it.name()))
           .forEach(it -> globals.putIfAbsent(it.name(), it));
+      file.facts(outlines.get(files.indexOf(file)))
+          .forEach(
+              (name, it) -> {
+                if (counts.test(name)) {
+                  facts.putIfAbsent(name, it);
+                }
+              });
       pointerBytes = part.pointerBytes();
     }
-    return new Version(new Module(functions, globals, pointerBytes, true), definitions);
+    FloatMode mode =
+        files.stream()
+            .map(it -> it.bitcode.build().floats())
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    return new Version(
+        new Module(functions, globals, pointerBytes, true),
+        definitions,
+        facts,
+        new UncertainFloats(functions.values(), mode));
   }
 }

@@ -25,6 +25,7 @@ import org.farkas.report.DiffReport.Place;
 import org.farkas.source.CType;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.SourceFacts;
 import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
@@ -59,12 +60,16 @@ final class FunctionPairs {
   private final DiffJob job;
   private final ProofObstacles obstacles;
   private final Map<String, String> texts = new HashMap<>();
+  private final Map<String, SourceFacts> oldFacts;
+  private final Map<String, SourceFacts> newFacts;
 
   /** Also reports the added and the removed functions. A version without functions is empty. */
   FunctionPairs(ModuleDiff module, Optional<Open> before, Optional<Open> after) {
     this.module = module;
     this.job = module.project.job;
     this.obstacles = new ProofObstacles(module);
+    this.oldFacts = module.was().facts(module.outline(module.project.before, module.old));
+    this.newFacts = module.now().facts(module.outline(module.project.after, module.file));
     List<FunctionInfo> olds = functions(before);
     List<FunctionInfo> news = functions(after);
     Set<String> affected = module.affected();
@@ -192,7 +197,10 @@ final class FunctionPairs {
         (!file(old).equals(file(now)) || job.changed.contains(file(now)))
             && !tokens(old).equals(tokens(now));
     boolean edited =
-        rewritten || resigned || symbols.stream().anyMatch(module.changes.edited()::contains);
+        rewritten
+            || resigned
+            || symbols.stream().anyMatch(this::hasOtherFacts)
+            || symbols.stream().anyMatch(module.changes.edited()::contains);
     boolean changed =
         edited
             || symbols.stream().anyMatch(affected::contains)
@@ -224,6 +232,16 @@ final class FunctionPairs {
               obstacle,
               obstacles.of(symbols, rewritten).isPresent()));
     }
+  }
+
+  /**
+   * An edit elsewhere, such as a new {@code restrict} in a structure, may leave the IR as it is.
+   */
+  private boolean hasOtherFacts(String symbol) {
+    return !oldFacts
+        .getOrDefault(symbol, SourceFacts.NONE)
+        .keys()
+        .equals(newFacts.getOrDefault(symbol, SourceFacts.NONE).keys());
   }
 
   private static boolean isTemplate(Unit unit) {

@@ -24,8 +24,10 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.linked.ChangedSymbols;
 import org.farkas.exec.observe.AssertedCalls;
+import org.farkas.frontend.clang.SourceOutline;
 import org.farkas.frontend.clang.lowering.Demangler;
 import org.farkas.ir.Definition;
+import org.farkas.proof.same.Version;
 import org.farkas.report.DiffReport.Compared;
 import org.farkas.report.DiffReport.Place;
 import org.farkas.source.FunctionInfo;
@@ -64,6 +66,23 @@ final class ModuleDiff {
 
   FileCode now() {
     return project.after.code(file);
+  }
+
+  /** The outline of a compiled file. Both versions share the compiled code of an untouched one. */
+  SourceOutline outline(ProjectVersion version, Path compiled) {
+    boolean shared =
+        !project.files.touched.contains(compiled) && project.after.compiled.containsKey(compiled);
+    return (shared ? project.after : version).outline(compiled);
+  }
+
+  /** One version of the module, as the checker takes it. */
+  Version linked(ProjectVersion version, List<Path> files) {
+    return FileCode.linked(
+        version.code(files),
+        files.stream()
+            .filter(version.compiled::containsKey)
+            .map(it -> outline(version, it))
+            .toList());
   }
 
   /**

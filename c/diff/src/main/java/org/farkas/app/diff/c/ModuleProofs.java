@@ -64,8 +64,8 @@ final class ModuleProofs {
     this.changes = module.changes;
     this.check =
         new SameCheck(
-            FileCode.linked(before),
-            FileCode.linked(after),
+            module.linked(project.before, module.oldFiles),
+            module.linked(project.after, module.newFiles),
             () -> CheckingSolver.of(Optional.empty(), false, job.versions.scratch(), job.whole));
     this.path =
         "%s/certificates/%s%s.json"

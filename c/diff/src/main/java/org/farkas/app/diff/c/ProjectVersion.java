@@ -1,7 +1,5 @@
 package org.farkas.app.diff.c;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
@@ -92,16 +90,7 @@ final class ProjectVersion {
 
   /** That of a compiled file. Its paths are those of this version. */
   SourceOutline outline(Path file) {
-    return outlines.computeIfAbsent(
-        file,
-        _ -> {
-          try {
-            return SourceOutline.of(
-                project.root().resolve(code(file).input().file()), code(file).bitcode());
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return outlines.computeIfAbsent(file, _ -> code(file).outline(project.root()));
   }
 
   Stream<SourceOutline> outlines(Collection<Path> files) {

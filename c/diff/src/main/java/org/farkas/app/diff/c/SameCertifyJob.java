@@ -177,6 +177,6 @@ public record SameCertifyJob(CertifyOptions options, UserInterface user, Budget 
         throw Values.bad(part.input().file() + " has changed; run farkas diff again", "");
       }
     }
-    return FileCode.linked(files);
+    return FileCode.linked(files, files.stream().map(it -> it.outline(root)).toList());
   }
 }

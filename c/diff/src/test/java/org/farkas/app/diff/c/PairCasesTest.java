@@ -49,6 +49,7 @@ class PairCasesTest {
     Path root = Files.createDirectory(folder.resolve("version" + number));
     Files.writeString(root.resolve("unit.c"), TEXT.replaceAll("«(.*?)¦(.*?)»", "$" + number));
     FileCode.Input input = new FileCode.Input("unit.c", List.of(), "unit.c:");
-    return FileCode.linked(List.of(FileCode.of(input, root, root)));
+    FileCode code = FileCode.of(input, root, root);
+    return FileCode.linked(List.of(code), List.of(code.outline(root)));
   }
 }

@@ -14,6 +14,8 @@ int aliases(int *p, int *q) { «*p = 1; *q = 2;¦*q = 2; *p = 1;» return 0; } /
 int reorders_calls(void) { «emit(1); emit(2);¦emit(2); emit(1);» return 0; } // different
 int writes_device(volatile int *p) { «*p = 1;¦» *p = 2; return 0; } // different
 int overflows(int x) { return «x¦x + 1 - 1»; } // different
+int relies_on_overflow(int x) { return «x + 1 < x¦0»; } // different
+int adds_restrict(int *«¦restrict» p, int *q) { *p = 1; return *q; } // different
 int late(unsigned n) { unsigned s = 0; while (n--) s += «1¦s != 900»; return s; } // different
 int reads_table(int i) { return table[i & 1]; } // different
 int calls_helper(int x) { return helper(x); } // different

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.Syntax;
+import org.farkas.source.SourceFacts.Contract;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,11 +37,17 @@ import org.jspecify.annotations.NullMarked;
  * @param unordered whether the order of some operands matters
  * @param storesLocal whether it stores the address of a variable of an inner block
  * @param callsAfterBlocks how many calls follow the blocks whose variables it passes to callees
+ * @param contracts what it promises to an optimiser
  */
 @NullMarked
 public record CompilerFreedom(
-    Path file, int line, boolean unordered, boolean storesLocal, long callsAfterBlocks) {
-  static CompilerFreedom of(AstNode function, OperandOrder order) {
+    Path file,
+    int line,
+    boolean unordered,
+    boolean storesLocal,
+    long callsAfterBlocks,
+    List<Contract> contracts) {
+  static CompilerFreedom of(AstNode function, OperandOrder order, List<Contract> contracts) {
     List<AstNode> nodes = Syntax.descendants(function).toList();
     Map<Integer, AstNode> blocks = new HashMap<>();
     nodes.stream()
@@ -92,7 +99,8 @@ public record CompilerFreedom(
         function.unit().fileLocation(function.location()).line(),
         order.mattersIn(function),
         stores,
-        calls);
+        calls,
+        contracts);
   }
 
   private static Optional<AstNode> innerBlock(AstNode node, AstNode function) {

@@ -88,10 +88,12 @@ public final class DeclarationList {
   public final List<CompilerFreedom> functions = new ArrayList<>();
 
   private final boolean cpp;
+  private final boolean effectiveTypes;
   private final OperandOrder order;
 
-  public DeclarationList(TranslationUnit unit, boolean cpp) {
+  public DeclarationList(TranslationUnit unit, boolean cpp, boolean effectiveTypes) {
     this.cpp = cpp;
+    this.effectiveTypes = effectiveTypes;
     this.order = new OperandOrder(cpp);
     unit.topLevel().stream()
         .filter(it -> !Cursors.inSystemHeader(it.cursor()))
@@ -212,7 +214,7 @@ public final class DeclarationList {
     CXCursor cursor = node.cursor();
     if (clang_isCursorDefinition(cursor) != 0) {
       add(node, Declaration.BODY, text(cursor), false);
-      functions.add(CompilerFreedom.of(node, order));
+      functions.add(CompilerFreedom.of(node, order, Contracts.of(node, effectiveTypes)));
     }
     boolean inSource = FileKind.SOURCE.has(file(node));
     if (inSource
