@@ -203,7 +203,8 @@ public record LinkedSuite(
     Stream.of(Helper.values())
         .filter(
             it ->
-                it.resource().startsWith("expect_")
+                (it.resource().startsWith("expect_")
+                        || (it == Helper.SHOWN && style instanceof PlainStyle))
                     && !(style instanceof FindingsStyle)
                     && it.usedBy(body))
         .map(it -> style.helper(it.resource()).orElseGet(it::text))

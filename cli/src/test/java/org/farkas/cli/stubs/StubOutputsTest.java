@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import org.farkas.cli.CommandLineFixture;
-import org.farkas.cli.Unstrengthened;
 import org.farkas.crosscheck.SanitizedRun;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
@@ -39,10 +38,8 @@ class StubOutputsTest extends CommandLineFixture {
     assertPassesWithSanitizers(body);
   }
 
-  /** A strengthened suite also expects what the last iteration left in v; see the limits. */
   @ParameterizedTest
   @Sampled(every = 2)
-  @Unstrengthened
   @ValueSource(ints = {3, 40})
   void theStubWritesInEachIteration(int count) throws IOException {
     assertPassesWithSanitizers(

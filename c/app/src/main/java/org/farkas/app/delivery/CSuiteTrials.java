@@ -10,14 +10,19 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
+import org.farkas.base.Deadline;
+import org.farkas.base.DebugLog;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.PlainStyle;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.emit.StyledEmitter;
+import org.farkas.emit.request.ComparedValues;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
@@ -28,6 +33,7 @@ import org.farkas.emit.request.Workarounds;
 import org.farkas.job.Delivered;
 import org.farkas.replay.trial.SuiteTrial;
 import org.farkas.replay.trial.TrialSource;
+import org.farkas.replay.trial.VariedTrial;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes and tries the C files of one suite until they pass. */
@@ -48,6 +54,9 @@ final class CSuiteTrials {
   private boolean numbersTried;
   private boolean macrosKnown;
   private boolean untried = true;
+
+  /** The definitions that the last plain program which has passed did without. */
+  private Set<String> omittedInPassed = Set.of();
 
   /**
    * Prepares the trials.
@@ -74,9 +83,64 @@ final class CSuiteTrials {
     return whole;
   }
 
-  /** The files of the tests that have expectations. */
+  /**
+   * The files of the tests that have expectations. A suite that builds only after repairs has its
+   * varied trial after them.
+   */
   SuiteReduction.Result ofTests() {
-    return reduced(tests.matching(test -> test.finding().isEmpty()), this::inTheirForm);
+    boolean varied = vary(Set.of()).isPresent();
+    SuiteReduction.Result result = reduced(regularTests(), this::inTheirForm);
+    if (varied || result.files().isEmpty()) {
+      return result;
+    }
+    result.leftOut().forEach(tests::lose);
+    return vary(omittedInPassed).orElse(false)
+        ? reduced(regularTests(), this::inTheirForm)
+        : result;
+  }
+
+  private List<EmissionTest> regularTests() {
+    return tests.matching(test -> test.finding().isEmpty());
+  }
+
+  /** Returns whether the varied trial has changed a test; empty if its program does not build. */
+  private Optional<Boolean> vary(Set<String> omitted) {
+    Function<List<EmissionTest>, EmittedFile> plain =
+        some -> new StyledEmitter(new PlainStyle()).emit(request(some, omitted)).getFirst();
+    List<EmissionTest> all = regularTests();
+    if (all.isEmpty()) {
+      return Optional.of(false);
+    }
+    try {
+      EmittedFile sample = plain.apply(all.subList(0, 1));
+      VariedTrial trial =
+          source
+              .suitedTo(whole.compilers())
+              .varied((sample.standsAlone() ? plain.apply(all) : sample).content());
+      if (all.stream().anyMatch(ComparedValues::mayHoldLeftovers)) {
+        trial.fillVariables();
+      }
+      if (trial.isNeedless()) {
+        return Optional.of(false);
+      }
+      List<EmissionTest> written = plain.apply(all).written(all);
+      return new StableTests<EmissionTest>(
+              trial,
+              some ->
+                  plain
+                      .apply(
+                          IntStream.range(0, some.size())
+                              .mapToObj(i -> some.get(i).numbered(i + 1))
+                              .toList())
+                      .content(),
+              (test, hidden) -> ComparedValues.without(test, hidden, whole.source()))
+          .of(written)
+          .map(verdicts -> tests.apply(written, verdicts));
+    } catch (RuntimeException e) {
+      Deadline.check();
+      DebugLog.failure("the suite cannot be written for its varied trial", e);
+      return Optional.empty();
+    }
   }
 
   /** The program that shows the findings. */
@@ -120,6 +184,9 @@ final class CSuiteTrials {
       }
     }
     Attempt plain = plain(chosen, omitted);
+    if (plain instanceof Attempt.Passed) {
+      omittedInPassed = omitted;
+    }
     if (output.isEmpty() || plain instanceof Attempt.Failed) {
       return plain;
     }

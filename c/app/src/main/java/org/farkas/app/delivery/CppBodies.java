@@ -1,6 +1,7 @@
 package org.farkas.app.delivery;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,9 @@ final class CppBodies {
   /** The tests as they were last written. A suite is printed several times. */
   private final IdentityHashMap<EmissionTest, CppTestBody> bodies = new IdentityHashMap<>();
 
+  /** By the id of a test. Other suites of the file get the whole recording, and try it again. */
+  private final Map<String, CppRecording> stable = new HashMap<>();
+
   private NamedConstants constants;
 
   CppBodies(Program program, AssertedCalls calls, CppRecordings recordings) {
@@ -75,7 +79,16 @@ final class CppBodies {
   }
 
   CppTestBody of(EmissionTest test) {
-    return bodies.computeIfAbsent(test, it -> body(it, recordings.of(it)));
+    return bodies.computeIfAbsent(test, it -> body(it, recordingOf(it)));
+  }
+
+  /** The recording of a test, without the values that its varied trial has taken. */
+  CppRecording recordingOf(EmissionTest test) {
+    return stable.getOrDefault(test.id(), recordings.of(test));
+  }
+
+  void replaceRecording(EmissionTest test, CppRecording recording) {
+    stable.put(test.id(), recording);
   }
 
   /** Writes numbers in place of these constants. */
@@ -120,10 +133,11 @@ final class CppBodies {
 
   boolean dropsRecording(EmissionTest test, String reason) {
     bodies.remove(test);
+    stable.remove(test.id());
     return recordings.weaken(test, reason);
   }
 
-  private CppTestBody body(EmissionTest test, CppRecording recording) {
+  CppTestBody body(EmissionTest test, CppRecording recording) {
     CppTestBody.Context context =
         new CppTestBody.Context(
             program.source(),

@@ -1,6 +1,7 @@
 package org.farkas.app.delivery;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,14 +9,19 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.cpp.CppSuite;
+import org.farkas.emit.cpp.CppTestBody;
+import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.request.AccessHooks;
+import org.farkas.emit.request.ComparedValues;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.PinnedValues;
@@ -30,6 +36,7 @@ import org.farkas.replay.trial.CppTrial;
 import org.farkas.replay.trial.RefusedCall;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteTrial;
+import org.farkas.replay.trial.VariedTrial;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
@@ -136,10 +143,12 @@ public final class CppDelivery {
   /** The program. Tests that do not build or pass are left out. */
   public TriedSuite deliver() {
     Map<String, Set<String>> needs = prepared();
-    // No stub is optional: the constructors of static objects may call it before any test.
-    SuiteReduction.Result reduced =
-        new SuiteReduction(needs, Set.of(), this::attempt).run(order.repairs());
-    reduced.leftOut().forEach(tests::lose);
+    boolean varied = vary(needs.keySet()).isPresent();
+    SuiteReduction.Result reduced = reduced(needs);
+    // Only the first trial shows what the source calls, and it may have repaired the build.
+    if (!varied && !reduced.files().isEmpty() && vary(needs.keySet()).orElse(false)) {
+      reduced = reduced(needs);
+    }
 
     List<OutputFile> files =
         reduced.files().stream()
@@ -156,6 +165,56 @@ public final class CppDelivery {
                     libraries,
                     gccRefusal.isPresent())
                 .with(program.toolchain()));
+  }
+
+  private SuiteReduction.Result reduced(Map<String, Set<String>> needs) {
+    // No stub is optional: the constructors of static objects may call it before any test.
+    SuiteReduction.Result reduced =
+        new SuiteReduction(needs, Set.of(), this::attempt).run(order.repairs());
+    reduced.leftOut().forEach(tests::lose);
+    return reduced;
+  }
+
+  /** A test with the recording that supplies most of its expected values. */
+  private record RecordedTest(EmissionTest test, CppRecording recording) {}
+
+  /** Returns whether the varied trial has changed a test; empty if it has not taken place. */
+  private Optional<Boolean> vary(Set<String> chosen) {
+    List<EmissionTest> all = tests.among(chosen);
+    if (all.isEmpty()) {
+      return Optional.of(false);
+    }
+    VariedTrial varied =
+        trial.varied(
+            compiler(), () -> suiteOf(List.of(bodies.of(all.getFirst())), Set.of(), false).plain());
+    if (varied.isNeedless()) {
+      return Optional.empty();
+    }
+    Optional<List<StableTests.Verdict<RecordedTest>>> verdicts =
+        new StableTests<>(varied, this::plainText, this::without)
+            .of(all.stream().map(it -> new RecordedTest(it, bodies.recordingOf(it))).toList());
+    List<StableTests.Verdict<EmissionTest>> ofTests = new ArrayList<>();
+    for (StableTests.Verdict<RecordedTest> each : verdicts.orElse(List.of())) {
+      each.test().ifPresent(it -> bodies.replaceRecording(it.test(), it.recording()));
+      ofTests.add(
+          new StableTests.Verdict<>(
+              each.test().map(RecordedTest::test), each.causes(), each.sampled()));
+    }
+    return verdicts.map(_ -> tests.apply(all, ofTests));
+  }
+
+  private RecordedTest without(RecordedTest whole, Predicate<Object> hidden) {
+    return new RecordedTest(
+        ComparedValues.without(whole.test(), hidden, program.source()),
+        whole.recording().without(hidden));
+  }
+
+  private String plainText(List<RecordedTest> some) {
+    List<CppTestBody> numbered =
+        IntStream.range(0, some.size())
+            .mapToObj(i -> bodies.body(some.get(i).test().numbered(i + 1), some.get(i).recording()))
+            .toList();
+    return suiteOf(numbered, Set.of(), false).plain().file().content();
   }
 
   private Attempt attempt(Set<String> chosen, Set<String> omitted) {
@@ -315,6 +374,10 @@ public final class CppDelivery {
   }
 
   private CppSuite suite(Set<String> chosen, Set<String> omitted, boolean incomplete) {
+    return suiteOf(tests.among(chosen).stream().map(bodies::of).toList(), omitted, incomplete);
+  }
+
+  private CppSuite suiteOf(List<CppTestBody> some, Set<String> omitted, boolean incomplete) {
     String title =
         program
             .source()
@@ -339,7 +402,7 @@ public final class CppDelivery {
         bodies.variables,
         new Workarounds(omitted, hidden),
         form.pinned(),
-        tests.among(chosen).stream().map(bodies::of).toList());
+        some);
   }
 
   private static List<String> linkFlags(boolean incomplete) {

@@ -84,6 +84,23 @@ final class TestStates {
     }
   }
 
+  /** Applies the verdicts of a varied trial of some tests. Returns whether a test has changed. */
+  boolean apply(List<EmissionTest> tried, List<StableTests.Verdict<EmissionTest>> verdicts) {
+    for (int i = 0; i < tried.size(); i++) {
+      String name = SuiteParts.test(tried.get(i));
+      StableTests.Verdict<EmissionTest> verdict = verdicts.get(i);
+      if (verdict.isChange()) {
+        DebugLog.log("%s: %s", name, verdict.comments());
+        verdict
+            .test()
+            .ifPresentOrElse(
+                it -> tests.put(name, it.commented(verdict.comments())),
+                () -> leaveOut(name, verdict.reason()));
+      }
+    }
+    return verdicts.stream().anyMatch(StableTests.Verdict::isChange);
+  }
+
   /**
    * Repairs the failing tests of a large suite in a small one, because that may take several
    * trials. Returns whether a test has changed.

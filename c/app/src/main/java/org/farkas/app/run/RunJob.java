@@ -118,7 +118,9 @@ public record RunJob(Path out, Optional<Board> board, UserInterface user, Budget
       if (!build.redirected().isEmpty()) {
         notes.add(
             ("on the board, %s compiles copies of the sources in which device registers are"
-                    + " ordinary RAM, so no real device is tested")
+                 + " ordinary RAM, so no real device is tested. Farkas assumes that each test takes"
+                 + " the same path as on this machine; on another path it may reach a real"
+                 + " register")
                 .formatted(build.program()));
       }
       tests =

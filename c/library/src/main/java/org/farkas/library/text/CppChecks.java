@@ -77,6 +77,9 @@ final class CppChecks {
               "EXPECT_EQ",
               "farkas_checksum(%s)".formatted(text.isEmpty() ? bytes : "std::string(" + text + ")"),
               value + "u");
+      case IGNORED ->
+          new Statement.Line(
+              new Expression.Text(discarded(subject) + "; " + LibraryTest.IGNORED_COMMENT));
       case THROWS ->
           check.member().isEmpty()
               ? macro("EXPECT_ANY_THROW", discarded(subject))

@@ -30,6 +30,10 @@ import org.jspecify.annotations.NullMarked;
 public final class CppStatements {
   private static final int MAX_TYPE_NAME = 48;
 
+  /** Without a variable, these checks are about the log of calls, and not about a result. */
+  private static final List<LibraryTest.Kind> OF_CALLS =
+      List.of(LibraryTest.Kind.CALLS, LibraryTest.Kind.IGNORED);
+
   private final LibraryApi api;
   private final LibraryTest test;
   private final List<Statement> out = new ArrayList<>();
@@ -70,7 +74,7 @@ public final class CppStatements {
         new ArrayList<>(test.checks().stream().filter(it -> it.step() == index).toList());
     Optional<Expectation> ofResult =
         checks.stream()
-            .filter(it -> it.variable().isEmpty() && it.kind() != LibraryTest.Kind.CALLS)
+            .filter(it -> it.variable().isEmpty() && !OF_CALLS.contains(it.kind()))
             .findFirst();
     ofResult.ifPresent(checks::remove);
     boolean constructs = call.result().passing() == Passing.CONSTRUCTION;

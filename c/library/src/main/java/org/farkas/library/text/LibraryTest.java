@@ -1,8 +1,10 @@
 package org.farkas.library.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Predicate;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
@@ -30,6 +32,9 @@ public record LibraryTest(
 
   public static final String COUNTED = "$0 + i";
 
+  /** It follows the statement that reads an {@linkplain Kind#IGNORED ignored} value. */
+  static final String IGNORED_COMMENT = "/* This value varies between builds or runs. */";
+
   /** The order is that of {@code objects.h}. */
   public enum Kind {
     NUMBER,
@@ -44,7 +49,9 @@ public record LibraryTest(
     CALLS,
     DEVICE,
     THROWS,
-    PRINTS
+    PRINTS,
+    /** A variable or the log of calls is read, but not compared. The search does not have it. */
+    IGNORED
   }
 
   /**
@@ -84,6 +91,24 @@ public record LibraryTest(
 
   public boolean checksSomething() {
     return !checks.isEmpty();
+  }
+
+  /**
+   * The test without the checks that the predicate accepts. An exception is still expected, but
+   * with any message.
+   */
+  public LibraryTest without(Predicate<Object> hidden) {
+    List<Expectation> left = new ArrayList<>();
+    for (Expectation it : checks) {
+      if ((it.kind == Kind.THROWS && it.value.isEmpty()) || !hidden.test(it)) {
+        left.add(it);
+      } else if (it.kind == Kind.THROWS) {
+        left.add(new Expectation(it.step, it.variable, it.member, it.kind, "", 0));
+      } else if (it.kind == Kind.CALLS || !it.variable.isEmpty()) {
+        left.add(new Expectation(it.step, it.variable, it.member, Kind.IGNORED, "", 0));
+      }
+    }
+    return new LibraryTest(scenario, List.copyOf(left), key, succeeds, keepsBlocks, keepsState);
   }
 
   /** Calls without checks; the last one is the key. */

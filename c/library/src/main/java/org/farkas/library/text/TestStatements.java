@@ -250,7 +250,9 @@ public final class TestStatements {
   private String subject(Expectation check) {
     String name = check.variable();
     if (name.isEmpty()) {
-      return check.kind() == LibraryTest.Kind.CALLS ? "farkas_calls()" : "farkas_device_checksum()";
+      return check.kind() == LibraryTest.Kind.DEVICE
+          ? "farkas_device_checksum()"
+          : "farkas_calls()";
     } else if (!check.member().isEmpty()) {
       return name
           + (check.member().startsWith("[") ? "" : values.contains(name) ? "." : "->")
@@ -276,6 +278,7 @@ public final class TestStatements {
               "expect_unsigned(farkas_checksum(",
               ", %d), %s);".formatted(check.sizeBytes(), value));
       case DEVICE -> around("expect_unsigned", value);
+      case IGNORED -> List.of("(void)", "; " + LibraryTest.IGNORED_COMMENT);
       case THROWS, PRINTS -> throw new IllegalArgumentException("a check of C++: " + check.kind());
     };
   }

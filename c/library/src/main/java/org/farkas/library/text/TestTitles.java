@@ -96,7 +96,9 @@ public final class TestTitles {
   private static List<String> effects(LibraryTest test) {
     String result = test.scenario().operations().get(test.key()).result().orElse("");
     List<Expectation> checks =
-        test.checks().stream().filter(it -> it.step() >= test.key()).toList();
+        test.checks().stream()
+            .filter(it -> it.step() >= test.key() && it.kind() != LibraryTest.Kind.IGNORED)
+            .toList();
     Predicate<Expectation> own = it -> it.step() == test.key();
     Predicate<Expectation> returned = it -> it.member().isEmpty() && it.variable().equals(result);
     return Stream.of(
@@ -182,7 +184,7 @@ public final class TestTitles {
       case NULL -> Optional.of(Circumstance.NULL);
       case ITEM -> Optional.of("item " + check.value());
       case TEXT -> Optional.of(Wording.text(check.value()));
-      case NOT_NULL, BYTES, CHECKSUM, CALLS, DEVICE, THROWS, PRINTS -> Optional.empty();
+      case NOT_NULL, BYTES, CHECKSUM, CALLS, DEVICE, THROWS, PRINTS, IGNORED -> Optional.empty();
     };
   }
 }

@@ -83,6 +83,15 @@ static FILE *make_stream(struct step *step, int k) {
   return stream;
 }
 
+/* The variable that holds an earlier result is one element, so it moves between red zones. */
+static void **guarded_variable(struct object *object) {
+  if (object->variable == &object->pointer) {
+    object->variable = allocate(sizeof(void *), 16, 1);
+    *object->variable = object->pointer;
+  }
+  return object->variable;
+}
+
 static void *make_pointer(struct step *step, int k) {
   struct argument *argument = &step->arguments[k];
   struct parameter *parameter = parameter_of(step, k);
@@ -91,7 +100,7 @@ static void *make_pointer(struct step *step, int k) {
   elements[k] = argument->mode != NULL_VALUE;
   if (argument->mode == NULL_VALUE || argument->mode == ITEM) return 0;
   if (argument->mode == IN_FILE) return make_file(step, k);
-  if (object && parameter->role == VARIABLE) return object->variable;
+  if (object && parameter->role == VARIABLE) return guarded_variable(object);
   if (object && parameter->role == DATA) {
     elements[k] = object->of_test ? (parameter->constant ? object->used : object->size) / size : object->used > 1 ? object->used : MAX(terminated_length(*object->variable), 0);
   }

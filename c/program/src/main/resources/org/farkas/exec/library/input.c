@@ -288,6 +288,12 @@ ssize_t read(int descriptor, void *to, size_t size) {
   }
   state->unbuffered = 1;
   __farkas_presume("read() returns all requested bytes of standard input, and does not fail");
+  /* The buffer must have room for the whole request, however little input there is. Otherwise Linux
+   * refuses the call at some addresses, and _FORTIFY_SOURCE ends the program. */
+  if (size > 0) {
+    unsigned char last = ((unsigned char *)to)[size - 1];
+    (void)last;
+  }
   ssize_t length = 0;
   for (; (size_t)length < size; length++) {
     unsigned cell = __farkas_standard_input()[state->position];

@@ -3,6 +3,7 @@ package org.farkas.strategy.strengthen;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -110,7 +111,7 @@ final class SetUpReduction {
     Set<String> later = new HashSet<>();
     test.entry.statedFailures(inputs).forEach(call -> later.add(call.function()));
     for (StubCall call : inputs.stubCalls().reversed()) {
-      call.outputs().tailMap(0).values().forEach(id -> parts.add(it -> withoutOutput(it, id)));
+      call.outputs().tailMap(0).keySet().forEach(at -> parts.add(outputRemoval(call, at)));
       if (!call.function().startsWith(CppStub.PREFIX) && later.add(call.function())) {
         parts.add(
             it ->
@@ -146,6 +147,30 @@ final class SetUpReduction {
       }
     }
     return parts;
+  }
+
+  /**
+   * Removes an output together with those of the earlier calls that give the same result. Otherwise
+   * a variable that is declared in a loop would keep the earlier output, which only works by luck.
+   */
+  private UnaryOperator<InputVector> outputRemoval(StubCall call, int parameter) {
+    List<Integer> outputs =
+        inputs.stubCalls().stream()
+            .filter(it -> it.function().equals(call.function()) && it.call() <= call.call())
+            .filter(it -> resultOf(it).equals(resultOf(call)))
+            .flatMap(it -> Stream.ofNullable(it.outputs().get(parameter)))
+            .toList();
+    return whole -> {
+      InputVector rest = whole;
+      for (int id : outputs) {
+        rest = withoutOutput(rest, id);
+      }
+      return rest;
+    };
+  }
+
+  private Optional<ObjectValue> resultOf(StubCall call) {
+    return call.result().stream().map(id -> inputs.values().get(id)).findFirst();
   }
 
   private static InputVector withoutOutput(InputVector inputs, int object) {

@@ -2,6 +2,7 @@ package org.farkas.emit.request;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.farkas.exec.observe.Accesses;
 import org.farkas.exec.observe.Observation;
 import org.farkas.model.RunEnd;
@@ -64,6 +65,18 @@ public record EmissionTest(
   public EmissionTest showing(String what) {
     return new EmissionTest(
         id, title, inputs, run, skipped, comments, oracle, Optional.of(what), calls);
+  }
+
+  /** The same test with a number for its name, so that a program can hold several forms of it. */
+  public EmissionTest numbered(int number) {
+    String name = Integer.toString(number);
+    return new EmissionTest(name, name, inputs, run, skipped, comments, oracle, finding, calls);
+  }
+
+  /** The same test with more comments. */
+  public EmissionTest commented(List<String> more) {
+    List<String> all = Stream.concat(comments.stream(), more.stream()).toList();
+    return new EmissionTest(id, title, inputs, run, skipped, all, oracle, finding, calls);
   }
 
   /** The same test with results that are not compared. */

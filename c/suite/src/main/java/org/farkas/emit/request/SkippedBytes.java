@@ -52,6 +52,17 @@ public final class SkippedBytes {
     return new SkippedBytes(returned, objects, variables, end);
   }
 
+  /** The same with further bytes that are not compared. */
+  SkippedBytes plus(
+      BitSet ofResult, Map<Integer, BitSet> ofObjects, Map<String, BitSet> ofVariables) {
+    SkippedBytes all = new SkippedBytes(returned, objects, variables, observed);
+    all.returned.or(ofResult);
+    ofObjects.forEach((id, bytes) -> all.objects.computeIfAbsent(id, _ -> new BitSet()).or(bytes));
+    ofVariables.forEach(
+        (name, bytes) -> all.variables.computeIfAbsent(name, _ -> new BitSet()).or(bytes));
+    return all;
+  }
+
   /** What the machine has seen at the end of the run, if tests may assert it. */
   public Optional<Observation.End> observed() {
     return observed;
@@ -116,6 +127,11 @@ public final class SkippedBytes {
       return skipped.isEmpty()
           ? OptionalDouble.of(sizeBytes <= Float.BYTES || observed.get().single() ? 1e-4 : 1e-9)
           : OptionalDouble.empty();
+    }
+
+    /** Whether only native runs have seen the value, so that nothing tells how exact it is. */
+    public boolean isNativeOnly() {
+      return observed.isEmpty();
     }
 
     /** Their offsets. */

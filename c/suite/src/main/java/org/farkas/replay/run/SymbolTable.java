@@ -85,23 +85,24 @@ public final class SymbolTable {
    */
   public record Linkage(Set<String> defined, Set<String> strong, Set<String> needed) {}
 
-  /** Reads a 64-bit object file. */
+  /** Reads an object file. */
   public static Linkage linkageOf(Path object) throws IOException {
     ByteBuffer elf = ByteBuffer.wrap(Files.readAllBytes(object)).order(ByteOrder.LITTLE_ENDIAN);
     Linkage all = new Linkage(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
-    int table = elf.getInt(0x28);
-    int sectionBytes = elf.getShort(0x3a);
-    for (int i = 0; i < (elf.getShort(0x3c) & 0xffff); i++) {
+    int table = (int) word(elf, 0, 0x28, 0x20);
+    int sectionBytes = elf.getShort(wide(elf) ? 0x3a : 0x2e);
+    for (int i = 0; i < (elf.getShort(wide(elf) ? 0x3c : 0x30) & 0xffff); i++) {
       int header = table + i * sectionBytes;
       if (elf.getInt(header + 4) == SECTION_SYMBOLS) {
-        int names = elf.getInt(table + elf.getInt(header + 0x28) * sectionBytes + 0x18);
-        int start = elf.getInt(header + 0x18);
+        int link = elf.getInt(header + (wide(elf) ? 0x28 : 0x18));
+        int names = (int) word(elf, table + link * sectionBytes, 0x18, 0x10);
+        int start = (int) word(elf, header, 0x18, 0x10);
         for (int entry = start;
-            entry < start + elf.getInt(header + 0x20);
+            entry < start + word(elf, header, 0x20, 0x14);
             entry += symbolBytes(elf)) {
           String name = text(elf, names + elf.getInt(entry));
-          int binding = (elf.get(entry + 4) & 0xff) >>> 4;
-          boolean defined = elf.getShort(entry + 6) != 0;
+          int binding = (elf.get(entry + (wide(elf) ? 4 : 12)) & 0xff) >>> 4;
+          boolean defined = elf.getShort(entry + (wide(elf) ? 6 : 14)) != 0;
           if (binding != 0) {
             (defined ? all.defined() : all.needed()).add(name);
           }

@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.run.SymbolTable;
 import org.farkas.replay.trial.SuiteCompiler.Compiled;
 import org.farkas.replay.trial.SuiteCompiler.Variant;
 import org.jspecify.annotations.NullMarked;
@@ -74,6 +76,11 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
 
     private final Map<String, SortedSet<String>> hidden = new ConcurrentHashMap<>();
 
+    private final Map<String, VariedTrial> varied = new ConcurrentHashMap<>();
+
+    /** The symbols that the objects of its programs take from other objects and libraries. */
+    private final Set<String> undefined = ConcurrentHashMap.newKeySet();
+
     public Builds(Path scratch) {
       this.scratch = scratch;
     }
@@ -124,6 +131,22 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
 
   private SuiteCompiler compilerOf(String compiler, Variant variant) {
     return new SuiteCompiler(toolchain, compiler, build, variant, folder, builds.scratch);
+  }
+
+  /**
+   * Prepares the varied trials of its suite. They know the calls of the programs tried so far.
+   *
+   * @param sample gives a plain program with any of the tests
+   */
+  public VariedTrial varied(String compiler, Supplier<CppProgram> sample) {
+    VariedTrial varied =
+        builds.varied.computeIfAbsent(
+            List.of(compiler, folder, build).toString(),
+            _ ->
+                new VariedTrial(
+                    compilerOf(compiler, Variant.PLAIN), sample.get().file().content(), List.of()));
+    varied.noteCalls(builds.undefined);
+    return varied;
   }
 
   /** Builds and runs a program. */
@@ -193,6 +216,9 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
       }
       List<String> objects = new ArrayList<>(List.of(object));
       linked.forEach(each -> objects.add(each.object()));
+      for (String each : objects) {
+        builds.undefined.addAll(SymbolTable.linkageOf(Path.of(each)).needed());
+      }
       List<String> libraries = new ArrayList<>(tests.libraries());
       libraries.add(RefusedCall.REPORTING);
       Path program = Files.createTempDirectory(builds.scratch, "trial").resolve("program");

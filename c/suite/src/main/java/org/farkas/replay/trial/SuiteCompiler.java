@@ -73,6 +73,11 @@ public record SuiteCompiler(
         scratch);
   }
 
+  /** The same compilers for another build in another folder. */
+  SuiteCompiler with(SuiteBuild other, Path otherFolder) {
+    return new SuiteCompiler(compilers, container, other, variant, otherFolder, scratch);
+  }
+
   /** The start of a command that reads the file with the tests. */
   List<String> command() {
     SuiteBuild.Part tests = build.parts().getFirst();

@@ -94,6 +94,16 @@ public record TrialSource(
     return new SuiteCompiler(toolchain, compiler, build, variant, folder, scratch);
   }
 
+  /**
+   * Prepares the varied trials of its suite.
+   *
+   * @param sample a plain program with any of the tests
+   */
+  public VariedTrial varied(String sample) {
+    return new VariedTrial(
+        compilerOf(compilers().getFirst(), SuiteCompiler.Variant.PLAIN), sample, List.of());
+  }
+
   List<String> widthFlags() {
     return ClangFrontEnd.widthFlags(flags);
   }

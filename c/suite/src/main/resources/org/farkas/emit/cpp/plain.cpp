@@ -90,7 +90,8 @@ inline int farkas_run(int number, const char *name, void (*test)()) {
   }
   int status = 1;
   bool passed = child > 0 && waitpid(child, &status, 0) == child && status == 0;
-  if ((status & 0x7f) == 14) std::printf("\n# killed by signal 14: timed out");
+  int ending = child > 0 ? status & 0x7f : 0; /* abort() has given its reason */
+  if (ending != 0 && ending != 6) std::printf("\n# killed by signal %d%s", ending, ending == 14 ? ": timed out" : "");
   std::printf("\n%s %d - %s\n", passed ? "ok" : "not ok", number, name);
   return passed ? 0 : 1;
 }

@@ -7,7 +7,7 @@ template <typename T> T &farkas_registers(unsigned long address) {
     for (unsigned long each : mapped) known |= each == page;
     void *wanted = reinterpret_cast<void *>(page);
     if (!known && mmap(wanted, 4096, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED_NOREPLACE, -1, 0) != wanted) {
-      std::puts("cannot map memory at the address of the device registers");
+      std::puts("cannot map memory at the address of the device registers; build with -fPIE -pie");
       std::abort();
     }
     if (!known) mapped.push_back(page);

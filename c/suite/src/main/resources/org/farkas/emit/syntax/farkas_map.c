@@ -26,7 +26,7 @@ static void farkas_map(unsigned long address, unsigned long size)
             || mmap((void *)page, PAGE, 3 /* read, write */,
                     0x100022 /* private, anonymous, fixed but not over other memory */, -1, 0)
                 != (void *)page) {
-            puts("can't map memory at the address of the device registers");
+            puts("can't map memory at the address of the device registers; build with -fPIE -pie");
             abort();
         }
         mapped[count++] = page;

@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.SuiteText;
@@ -21,6 +24,8 @@ import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
 import org.farkas.emit.LinkedSuite;
+import org.farkas.emit.PlainStyle;
+import org.farkas.emit.SuiteStyle;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.HeaderDeclarations;
@@ -37,7 +42,9 @@ import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.SupportText;
 import org.farkas.library.text.TestStatements;
+import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
@@ -284,6 +291,10 @@ final class CLibrary extends OpenLibrary {
   }
 
   private LinkedSuite suite(SequencedMap<String, LibraryTest> tests) {
+    return suite(List.copyOf(tests.values()), framework);
+  }
+
+  private LinkedSuite suite(List<LibraryTest> tests, Optional<? extends SuiteStyle> style) {
     List<String> first = flagsOf(files.getFirst());
     boolean alike = hasEqualFlags();
     List<OtherFile> others = new ArrayList<>();
@@ -306,12 +317,49 @@ final class CLibrary extends OpenLibrary {
             .orElse("");
     return new LinkedSuite(
         unit,
-        framework,
+        style,
         support.preamble(),
-        guard + support.forSuite(List.copyOf(tests.values())),
+        guard + support.forSuite(tests),
         support.resets(),
         others,
         first);
+  }
+
+  @Override
+  String printPlain(List<LibraryTest> tests) {
+    List<LinkedSuite.Body> bodies =
+        IntStream.range(0, tests.size())
+            .mapToObj(
+                i ->
+                    new LinkedSuite.Body(
+                        Integer.toString(i + 1),
+                        TestStatements.of(api, tests.get(i), false),
+                        false))
+            .toList();
+    return suite(tests, Optional.of(new PlainStyle())).files(bodies).firstEntry().getValue();
+  }
+
+  /** The tests folder does not have the present header of stubs yet. */
+  @Override
+  SuiteCompiler plainCompiler() {
+    Map<String, String> headers = new HashMap<>();
+    try {
+      for (OutputFile each : stubHeader().stream().toList()) {
+        Path file = Files.write(context.newFolder().resolve(Draft.name(each)), each.content());
+        headers.put(Draft.name(each), file.toString());
+      }
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(context.scratch(), e);
+    }
+    LinkedSuite suite = suite(new LinkedHashMap<>());
+    List<SuiteBuild.Part> parts = new ArrayList<>();
+    parts.add(new SuiteBuild.Part("tests.c", suite.flags()));
+    for (OtherFile each : suite.others()) {
+      Stream<String> common = hasEqualFlags() ? suite.flags().stream() : Stream.empty();
+      Stream<String> own = each.renamings().stream().map(it -> headers.getOrDefault(it, it));
+      parts.add(new SuiteBuild.Part(each.path(), Stream.concat(common, own).toList()));
+    }
+    return compiler(new SuiteBuild("tests", false, List.of(), parts, List.of()), context.tests());
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.SuiteText;
@@ -45,6 +46,7 @@ import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.LinkedCppSuite;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
@@ -369,6 +371,29 @@ final class CppLibrary extends OpenLibrary {
             suite.catchStyle().map(CatchStyle::flag).stream().toList(),
             suite.libraries()),
         List.of());
+  }
+
+  @Override
+  String printPlain(List<LibraryTest> tests) {
+    List<LinkedCppSuite.Body> bodies =
+        IntStream.range(0, tests.size())
+            .mapToObj(
+                i ->
+                    new LinkedCppSuite.Body(
+                        Integer.toString(i + 1), CppStatements.of(api(), tests.get(i)), false))
+            .toList();
+    return new LinkedCppSuite(unit, Optional.empty(), suite.includes(), suite.missing())
+        .text(bodies, support(bodies));
+  }
+
+  @Override
+  SuiteCompiler plainCompiler() {
+    return compiler(build(suite.fileName(), List.of(), List.of("-pthread")), context.tests());
+  }
+
+  @Override
+  Set<String> callsOfHeaders() {
+    return thunks.object().symbols().needed();
   }
 
   @Override

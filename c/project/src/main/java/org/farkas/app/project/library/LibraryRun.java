@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,7 @@ final class LibraryRun {
   private final Optional<StoredLibrary> stored;
   private final Ownership team;
   private final LibraryTrial trial;
+  private final LibraryVariation variation;
   private final List<ModuleReport.Change> changes = new ArrayList<>();
   private final List<Scenario> faults = new ArrayList<>();
 
@@ -94,6 +97,7 @@ final class LibraryRun {
     }
     this.team = Ownership.of(suite.text(), before);
     this.trial = new LibraryTrial(library, suite);
+    this.variation = new LibraryVariation(library, trial.plainObjects);
   }
 
   /** Credits the passing tests of the suite as it stands afterwards. */
@@ -240,7 +244,11 @@ final class LibraryRun {
    * pass now.
    */
   private Set<String> recordAgain(Set<String> names, LibrarySeeds seeds) throws IOException {
-    SequencedMap<String, LibraryTest> tests = record.replayed(names, seeds);
+    SequencedMap<String, LibraryTest> replayed = record.replayed(names, seeds);
+    Iterator<Optional<LibraryTest>> stable =
+        variation.stable(List.copyOf(replayed.values())).iterator();
+    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
+    replayed.keySet().forEach(name -> stable.next().ifPresent(it -> tests.put(name, it)));
     Draft printed = library.print(tests).laidOutLike(Optional.of(suite), /* keepsSource= */ false);
     Set<String> again = new HashSet<>(printed.text().tests());
     Draft merged =
@@ -305,7 +313,9 @@ final class LibraryRun {
           .user()
           .note(
               "warning: %s: these tests fail only under sanitizers, and earn no coverage: %s"
-                  .formatted(stored.get().file(), Suggestions.listing(result.onlyPlain())));
+                  .formatted(
+                      stored.get().file(),
+                      Suggestions.listing(List.copyOf(result.onlyPlain().keySet()))));
     }
     UnaryOperator<String> function = test -> record.functionOf(test).orElse(library.unit);
     result
@@ -352,13 +362,15 @@ final class LibraryRun {
     SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
     List<String> order = library.api().operations().stream().map(ApiOperation::name).toList();
     Set<String> scenarios = new HashSet<>();
+    List<LibraryTest> distinct =
+        found.tests().stream()
+            .map(it -> it.about(it.function()))
+            .filter(it -> it.checksSomething() && scenarios.add(it.scenario().id()))
+            .sorted(Comparator.comparingInt(it -> order.indexOf(it.function())))
+            .toList();
     List<LibraryTest> useful =
         TestTitles.plainestFirst(
-            found.tests().stream()
-                .map(it -> it.about(it.function()))
-                .filter(it -> it.checksSomething() && scenarios.add(it.scenario().id()))
-                .sorted(Comparator.comparingInt(it -> order.indexOf(it.function())))
-                .toList());
+            variation.stable(distinct).stream().flatMap(Optional::stream).toList());
     List<String> titles = TestTitles.of(useful, it -> taken.contains("test_" + it));
     for (int i = 0; i < useful.size(); i++) {
       if (record.add("test_" + titles.get(i), useful.get(i))) {
@@ -402,18 +414,30 @@ final class LibraryRun {
       return;
     }
     NavigableMap<String, BitSet> passed = tried.slots();
-    if (passed.keySet().containsAll(slots.keySet())) {
+    Optional<String> disturbed =
+        slots.keySet().stream().filter(it -> !passed.containsKey(it)).findFirst();
+    if (disturbed.isEmpty()) {
       lost.removeAll(passed.keySet());
       suite = merged.with(merged.text().without(lost));
       slots = passed;
     }
     record.remove(lost, false);
     if (!lost.isEmpty()) {
+      String culprit = disturbed.orElseGet(() -> Collections.min(lost));
       context
           .user()
           .note(
-              "warning: test_%s loses %d of %d new tests, which fail in their trial; --verbose shows why"
-                  .formatted(library.unit, lost.size(), tests.size()));
+              "warning: test_%s loses %d of %d new tests in their trial. %s%s %.300s%s"
+                  .formatted(
+                      library.unit,
+                      lost.size(),
+                      tests.size(),
+                      disturbed.isPresent() ? "Beside them, the older " : "",
+                      culprit,
+                      context.layout().portable(tried.causeOf(culprit)),
+                      disturbed.isEmpty() && lost.size() > 1
+                          ? "; --verbose shows the others"
+                          : ""));
     }
   }
 

@@ -47,18 +47,28 @@ final class LibraryTrial {
    * What became of the tests, by their names.
    *
    * @param slots of those that have passed in both runs
-   * @param onlyPlain those that have passed only without sanitizers
+   * @param onlyPlain those that have passed only without sanitizers, with what went wrong there
    * @param refused what the plain run has tried to do beyond its folder
    */
   record Result(
       Map<String, String> failed,
       Map<String, String> notBuilt,
       NavigableMap<String, BitSet> slots,
-      List<String> onlyPlain,
+      Map<String, String> onlyPlain,
       List<RefusedCall> refused) {
     static Result empty() {
       return new Result(
-          new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+          new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
+    }
+
+    /** Why a test has not passed, as the rest of a sentence that starts with its name. */
+    String causeOf(String test) {
+      if (failed.containsKey(test)) {
+        return "fails: " + failed.get(test);
+      }
+      return onlyPlain.containsKey(test)
+          ? "passes without sanitizers, but with them it " + onlyPlain.get(test)
+          : notBuilt.getOrDefault(test, "gives no result");
     }
   }
 
@@ -90,7 +100,7 @@ final class LibraryTrial {
     }
     result.slots.keySet().stream()
         .filter(it -> !measured.slots.containsKey(it))
-        .forEach(result.onlyPlain::add);
+        .forEach(it -> result.onlyPlain.put(it, measured.causeOf(it)));
     result.slots.keySet().retainAll(measured.slots.keySet());
     result.slots.replaceAll(measured.slots::getOrDefault);
     Stream.of(result.failed, result.notBuilt, measured.failed, measured.notBuilt)

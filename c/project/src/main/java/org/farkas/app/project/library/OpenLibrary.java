@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.project.kept.Draft;
@@ -72,6 +73,17 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   /** Prints tests, which are given by their names without {@code test_}. */
   abstract Draft print(SequencedMap<String, LibraryTest> tests);
 
+  /** Prints tests as a program without a framework, which numbers them. */
+  abstract String printPlain(List<LibraryTest> tests);
+
+  /** Builds the programs of {@link #printPlain} in the tests folder. */
+  abstract SuiteCompiler plainCompiler();
+
+  /** The symbols that the code in its public headers needs, if it is a C++ library. */
+  Set<String> callsOfHeaders() {
+    return Set.of();
+  }
+
   /** A program that makes the calls of some tests without any check, with one byte in each char. */
   abstract String printCalls(SequencedMap<String, LibraryTest> tests);
 
@@ -113,24 +125,25 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
 
   /** Starts to compile sources, in a folder beside the tests. */
   final PlainObjects compile(SuiteBuild build, List<PlainObjects.Source> sources, Path folder) {
-    return new PlainObjects(
-        new SuiteCompiler(
-            language -> {
-              BuildToolchain used =
-                  own.stream()
-                      .filter(it -> it.language() == language)
-                      .map(it -> it.flags().toolchain())
-                      .findFirst()
-                      .orElse(toolchain);
-              return used.command(used.gcc().orElseGet(used::clang).toString(), List.of());
-            },
-            Optional.of(toolchain),
-            build,
-            SuiteCompiler.Variant.PLAIN,
-            folder,
-            context.scratch()),
-        sources,
-        context.options().cores());
+    return new PlainObjects(compiler(build, folder), sources, context.options().cores());
+  }
+
+  final SuiteCompiler compiler(SuiteBuild build, Path folder) {
+    return new SuiteCompiler(
+        language -> {
+          BuildToolchain used =
+              own.stream()
+                  .filter(it -> it.language() == language)
+                  .map(it -> it.flags().toolchain())
+                  .findFirst()
+                  .orElse(toolchain);
+          return used.command(used.gcc().orElseGet(used::clang).toString(), List.of());
+        },
+        Optional.of(toolchain),
+        build,
+        build.cpp() ? SuiteCompiler.Variant.FRAMEWORK : SuiteCompiler.Variant.PLAIN,
+        folder,
+        context.scratch());
   }
 
   Stream<LibraryObject.Marked> marks() {

@@ -431,6 +431,9 @@ public final class CppObjects {
           ? values.approximately(leaf, value, tolerance.getAsDouble())
           : new CppCheck(leaf.place(), CppCheck.Kind.UNKNOWN, "");
     }
+    if (leaf.type() instanceof CType.Floating && skipped.isNativeOnly()) {
+      return values.approximately(leaf, value);
+    }
     if (!(leaf.type() instanceof CType.Pointer)) {
       return values.expectation(leaf, value);
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.farkas.source.tree.Expression;
 import org.farkas.testcase.observed.Recorder.Pass;
@@ -61,6 +62,20 @@ public final class CppRecording {
     rest.first.leaks = leaks();
     rest.first.freed.putAll(first.freed);
     return rest;
+  }
+
+  private CppRecording(CppRecording whole, RecordedRun second) {
+    this.first = whole.first;
+    this.second = second;
+    this.before = whole.before;
+    this.releasing = whole.releasing;
+    this.countsSetUp = whole.countsSetUp;
+    this.countsDestructors = whole.countsDestructors;
+  }
+
+  /** The same, but the values and arguments whose keys the predicate accepts are not reliable. */
+  public CppRecording without(Predicate<Object> hidden) {
+    return new CppRecording(this, second.without(hidden));
   }
 
   /** The parts of a variable or expression, in order. */

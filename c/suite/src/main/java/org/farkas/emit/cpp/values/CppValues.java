@@ -277,6 +277,13 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
     return new CppCheck(leaf.place(), Kind.NEAR, expected);
   }
 
+  /** For a value that may come from {@code sinf} or the like, which differ between libraries. */
+  CppCheck approximately(Leaf leaf, ObjectValue value) {
+    return leaf.widthBits() > Double.SIZE
+        ? expectation(leaf, value)
+        : approximately(leaf, value, leaf.widthBits() == Float.SIZE ? 1e-4 : 1e-6);
+  }
+
   public static double number(Leaf leaf, ObjectValue value) {
     long bits = leaf.bits(value);
     return leaf.widthBits() == Float.SIZE

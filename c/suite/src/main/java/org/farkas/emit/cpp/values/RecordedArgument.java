@@ -17,6 +17,9 @@ public record RecordedArgument(Kind kind, String hex) {
   /** Finds the name of a C or C++ file in a text. */
   public static final Pattern SOURCE_FILE = Pattern.compile("\\w\\.[ch](pp|c|xx)?\\b");
 
+  /** It equals no argument that a run has recorded. */
+  static final RecordedArgument UNKNOWN = new RecordedArgument(Kind.ADDRESS, "unknown");
+
   public enum Kind {
     INTEGER,
     REAL,

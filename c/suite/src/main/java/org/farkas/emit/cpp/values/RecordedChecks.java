@@ -140,10 +140,7 @@ public record RecordedChecks(
   private Optional<CppCheck> approximate(CppValues.Leaf leaf, ObjectValue value) {
     double number = CppValues.number(leaf, value);
 
-    return Double.isNaN(number)
-        ? Optional.empty()
-        : Optional.of(
-            values.approximately(leaf, value, leaf.widthBits() == Float.SIZE ? 1e-4 : 1e-6));
+    return Double.isNaN(number) ? Optional.empty() : Optional.of(values.approximately(leaf, value));
   }
 
   private Optional<CType> type(String kind, int size) {

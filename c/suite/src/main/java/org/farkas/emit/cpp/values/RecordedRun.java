@@ -10,6 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.farkas.emit.cpp.values.CppRecording.Value;
 import org.farkas.plan.CppCheck;
 import org.farkas.source.CType;
@@ -211,6 +213,37 @@ public final class RecordedRun {
           same.entrySet().retainAll(other.of(name).entrySet());
           return same;
         });
+  }
+
+  /**
+   * A copy of its values and calls, without the parts and arguments whose keys the predicate
+   * accepts. An argument has the same key in all calls of its stub.
+   */
+  RecordedRun without(Predicate<Object> hidden) {
+    RecordedRun rest = new RecordedRun();
+    rest.leaks = leaks;
+    rest.undefined = undefined;
+    rest.callsAfter.putAll(callsAfter);
+    rest.callsAtEnd.putAll(callsAtEnd);
+    values.forEach(
+        (name, all) -> {
+          Map<Expression, Value> kept = new LinkedHashMap<>(all);
+          kept.keySet().removeIf(path -> hidden.test(List.of(name, CppCheck.topicOf(path))));
+          rest.values.put(name, kept);
+        });
+    arguments.forEach(
+        (stub, calls) -> {
+          Map<Integer, List<RecordedArgument>> kept = new HashMap<>(calls);
+          kept.replaceAll(
+              (_, all) ->
+                  IntStream.range(0, all.size())
+                      .mapToObj(
+                          i ->
+                              hidden.test(List.of(stub, i)) ? RecordedArgument.UNKNOWN : all.get(i))
+                      .toList());
+          rest.arguments.put(stub, kept);
+        });
+    return rest;
   }
 
   /** Drops the parts of a value. */
