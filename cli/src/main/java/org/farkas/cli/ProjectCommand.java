@@ -24,6 +24,7 @@ import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
+import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.console.ProjectSummary;
@@ -111,6 +112,7 @@ record ProjectCommand(Session session, CRunOptions options) {
     ProjectOptions project =
         configuration.projectOptions(
             options.criterion(), SparkArguments.cluster(configuration, console));
+    new OutputFolder(committed.out(), "", true).requireFitForProject();
     committed.adviceToUntrack().filter(_ -> project.writesSuites()).ifPresent(console::note);
     ProjectJob.Outcome outcome;
     Optional<String> advice;

@@ -163,7 +163,6 @@ public final class CProject implements Project, AutoCloseable {
       Budget whole) {
     ConflictMarkers.requireNone(options.out());
     OutputFolder out = new OutputFolder(options.out(), "", true);
-    out.requireFitForProject();
 
     this.inventory =
         new ProjectInventory(
