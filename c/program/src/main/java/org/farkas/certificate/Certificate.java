@@ -164,13 +164,17 @@ public record Certificate(
    * All ways through the unit were followed, and none satisfies a claimed label.
    *
    * @param definitions the terms that the constraints name, as text, operands before their users
-   * @param tree closed; its constraints are texts over the definitions
+   * @param tree closed or empty; its constraints are texts over the definitions
    */
   public record Exhaustion(List<String> definitions, ExplorationTree<String> tree)
       implements Argument {
+    /** Of a committed proof. The checker follows the paths itself, and needs no tree. */
+    public static final Exhaustion WITHOUT_TREE =
+        new Exhaustion(List.of(), new ExplorationTree<>(List.of()));
+
     public Exhaustion {
       definitions = List.copyOf(definitions);
-      if (!tree.closed()) {
+      if (!tree.nodes().isEmpty() && !tree.closed()) {
         throw new IllegalArgumentException("the exploration tree is not closed");
       }
     }

@@ -3,6 +3,11 @@ package org.farkas.app.jvm;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.function.Supplier;
+import org.farkas.app.jvm.kept.MethodProof;
+import org.farkas.jvm.classes.Goal;
+import org.farkas.report.TargetKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,24 +31,46 @@ import org.jspecify.annotations.NullMarked;
 
 /** Enters the dead branches of a class in its ledger, with a certificate for each method. */
 @NullMarked
-record ClassProofs(OpenClass subject, Subject.Unit unit, DeadBranches dead) {
+final class ClassProofs {
+  private final OpenClass subject;
+  private final Subject.Unit unit;
+  private final DeadBranches dead;
+  private final TargetKeys keys;
+
+  /** By dead branch, the loop facts that its proof uses. */
+  private final Map<Integer, List<LoopFact>> proved = new HashMap<>();
+
+  private final List<MethodProof> recorded = new ArrayList<>();
+
+  ClassProofs(OpenClass subject, Subject.Unit unit, DeadBranches dead) {
+    this.subject = subject;
+    this.unit = unit;
+    this.dead = dead;
+    this.keys = new TargetKeys(subject.model());
+  }
+
   /**
    * Tries the targets that the suite leaves open, and records all proofs.
    *
+   * @param committed the targets of those that the checker confirms need no search
+   * @param budgets starts the budget of that search
    * @return the certificates
    * @throws org.farkas.base.DiagnosticException if the suite covers a target that is proved
    */
-  List<OutputFile> conclude(Budget budget) {
+  List<OutputFile> conclude(List<MethodProof> committed, Supplier<Budget> budgets) {
     Ledger ledger = unit.ledger();
     BitSet open = new BitSet();
     ledger.undecided().forEach(target -> open.set(goal(target)));
-    dead.prove(open, budget);
+    committed.forEach(this::confirm);
+    proved.keySet().forEach(open::clear);
+    dead.prove(open, budgets.get());
+    dead.proved().forEach(proved::putIfAbsent);
     Map<MethodFacts, List<Target>> byMethod =
         ledger.targets().stream()
-            .filter(target -> dead.proved().containsKey(goal(target)))
+            .filter(target -> proved.containsKey(goal(target)))
             .collect(
                 Collectors.groupingBy(
-                    target -> subject.unit().goals().get(goal(target)).method(),
+                    this::method,
                     LinkedHashMap::new,
                     Collectors.toList()));
     List<OutputFile> files = new ArrayList<>();
@@ -53,11 +80,50 @@ record ClassProofs(OpenClass subject, Subject.Unit unit, DeadBranches dead) {
     return files;
   }
 
+  /** What to commit of the proofs that {@link #conclude} has recorded. */
+  List<MethodProof> toCommit() {
+    return List.copyOf(recorded);
+  }
+
+  private void confirm(MethodProof proof) {
+    List<Target> targets =
+        unit.ledger().undecided().stream()
+            .filter(it -> isProvable(it) && proof.targets().contains(ordinal(it)))
+            .filter(it -> JavaCertificate.nameOf(method(it)).equals(proof.method()))
+            .toList();
+    if (targets.isEmpty()) {
+      return;
+    }
+    JavaCertificate certificate =
+        certificate("committed", method(targets.getFirst()), targets, proof.loopFacts());
+    CertifyResult.Verdict verdict =
+        new ClaimsOfClass(subject.unit(), new PlainCertificateSolver(unit.whole()))
+            .check(certificate.id(), certificate);
+    targets.stream()
+        .filter(it -> whyNot(verdict, it).isEmpty())
+        .forEach(it -> proved.put(goal(it), proof.loopFacts()));
+  }
+
+  private boolean isProvable(Target target) {
+    List<Goal> goals = subject.unit().goals();
+    int goal = goal(target);
+    return goal >= 0 && goal < goals.size() && goals.get(goal).isProvable();
+  }
+
+  private MethodFacts method(Target target) {
+    return subject.unit().goals().get(goal(target)).method();
+  }
+
+  private String ordinal(Target target) {
+    String key = keys.of(target);
+    return key.substring(key.lastIndexOf(':') + 1);
+  }
+
   /** Enters the claims that the checker confirms, and returns their certificate. */
   private Optional<OutputFile> record(String id, MethodFacts method, List<Target> targets) {
     List<LoopFact> facts =
         targets.stream()
-            .flatMap(target -> dead.proved().getOrDefault(goal(target), List.of()).stream())
+            .flatMap(target -> proved.getOrDefault(goal(target), List.of()).stream())
             .distinct()
             .toList();
     CertificateSolver solver = new PlainCertificateSolver(unit.whole());
@@ -74,9 +140,15 @@ record ClassProofs(OpenClass subject, Subject.Unit unit, DeadBranches dead) {
         confirmed.add(target);
       }
     }
-    return confirmed.isEmpty()
-        ? Optional.empty()
-        : Optional.of(certificate(id, method, confirmed, facts).toFile(solver.name()));
+    if (confirmed.isEmpty()) {
+      return Optional.empty();
+    }
+    recorded.add(
+        new MethodProof(
+            JavaCertificate.nameOf(method),
+            confirmed.stream().map(this::ordinal).sorted().toList(),
+            facts));
+    return Optional.of(certificate(id, method, confirmed, facts).toFile(solver.name()));
   }
 
   private static Optional<String> whyNot(CertifyResult.Verdict verdict, Target target) {

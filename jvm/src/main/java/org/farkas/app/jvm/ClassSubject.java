@@ -61,7 +61,7 @@ import org.jspecify.annotations.NullMarked;
 /** A Java class in the shared pipeline. The whole class is one unit. */
 @NullMarked
 final class ClassSubject implements Subject, JobOptions {
-  /** A slow machine must find the same proofs. */
+  /** The counted work of a check for the proofs that are not committed. */
   private static final long CHECK_PROOF_MILLIS = 20_000;
 
   /** The most variations for one mutant; there are more if mutants are targets. */
@@ -432,10 +432,7 @@ final class ClassSubject implements Subject, JobOptions {
             files,
             notes,
             () -> mutantBudget(unit.whole()),
-            () ->
-                onlyMeasures()
-                    ? List.of()
-                    : new ClassProofs(subject, unit, dead).conclude(budget(unit, proofMillis)));
+            () -> onlyMeasures() ? List.of() : certificates(unit, dead, proofMillis, files));
     unit.ledger()
         .undecided()
         .forEach(
@@ -448,6 +445,26 @@ final class ClassSubject implements Subject, JobOptions {
                             .computeIfAbsent(subject.model().goalOf(target), reasons::apply),
                         SourceSpan.UNKNOWN));
     return outcome;
+  }
+
+  /**
+   * Decides the open targets that are dead, and returns the certificates.
+   *
+   * @param files those of the class; a run that writes its suite renews the proofs among them
+   */
+  private List<OutputFile> certificates(
+      Unit unit, DeadBranches dead, long millis, List<OutputFile> files) {
+    ClassProofs proofs = new ClassProofs(subject, unit, dead);
+    List<OutputFile> certificates =
+        proofs.conclude(
+            committed.map(it -> it.files().proofs()).orElse(List.of()),
+            () -> checks() ? unit.whole().ofWork(millis) : budget(unit, millis));
+    if (committed.filter(it -> it.tests().isWritten()).isPresent() && !unit.whole().cancelled()) {
+      ClassFiles before = committed.get().files();
+      files.removeIf(it -> it.path().equals(ClassFiles.PROOFS));
+      before.fileOf(proofs.toCommit()).ifPresent(files::add);
+    }
+    return certificates;
   }
 
   @Override

@@ -136,7 +136,7 @@ public final class RecordFile {
     }
     Stream.of(Fact.values())
         .filter(it -> node.has(key(it)))
-        .forEach(it -> section.add(it, node.path(key(it)).asText()));
+        .forEach(it -> section.add(it, fact(it, node.path(key(it)))));
     return node.isObject();
   }
 
@@ -153,7 +153,7 @@ public final class RecordFile {
       lines.add(NODES.arrayNode().add(each.function().name()).add(each.function().text()));
       for (Fact kind : Fact.values()) {
         new TreeSet<>(each.all(kind))
-            .forEach(it -> lines.add(NODES.objectNode().put(key(kind), it)));
+            .forEach(it -> lines.add(NODES.objectNode().set(key(kind), fact(kind, it))));
       }
       each.entries().stream()
           .sorted(Comparator.comparing(Entry::id).thenComparing(Entry::name))
@@ -170,6 +170,14 @@ public final class RecordFile {
           .forEach(lines::add);
     }
     return lines.stream().map(it -> it + "\n").collect(Collectors.joining());
+  }
+
+  private static String fact(Fact kind, JsonNode value) {
+    return kind == Fact.INFEASIBLE ? value.toString() : value.asText();
+  }
+
+  private static JsonNode fact(Fact kind, String text) {
+    return kind == Fact.INFEASIBLE ? RecordJson.tree(text) : NODES.textNode(text);
   }
 
   private static String prefix(Section section) {

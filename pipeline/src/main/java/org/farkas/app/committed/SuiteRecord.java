@@ -52,9 +52,11 @@ public record SuiteRecord(
 
     /** The name of a prepared entry that its tests run. */
     ENTRY,
+    /** A JSON object with infeasible targets, and what the checker needs to confirm them. */
+    INFEASIBLE,
     /** The targets that no search has decided, so that a check need not try them. */
     OPEN,
-    /** The strategy that has found a proof. */
+    /** The strategy that has found a proof; earlier releases write it instead of the proof. */
     PROOF,
     /** The name of a test whose results are not compared. */
     UNCOMPARED,

@@ -80,6 +80,7 @@ import org.farkas.schedule.Progress;
 import org.farkas.search.Precondition;
 import org.farkas.search.SolverFactory;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
 import org.farkas.search.assume.VerdictAssumptions;
@@ -467,10 +468,10 @@ public final class ClangEngine implements UnitEngine {
 
   /** Adds such proofs to a ledger. */
   public StrategyResult proveForAnyState(
-      String function, Ledger ledger, Budget budget, Progress progress) {
+      String function, Strategy provers, Ledger ledger, Budget budget, Progress progress) {
     AnyStateSearch search = AnyStateSearch.of(units, function).orElseThrow();
     UnitTask.Settings settings = new UnitTask.Settings(0, false, request.wrap());
-    return search.prove(search.task(ledger, budget, settings, solvers, progress));
+    return search.prove(search.task(ledger, budget, settings, solvers, progress), provers);
   }
 
   @Override

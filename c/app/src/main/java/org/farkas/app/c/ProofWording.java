@@ -19,6 +19,9 @@ final class ProofWording {
 
   private static String argument(Certificate.Argument argument) {
     return switch (argument) {
+      case Certificate.Exhaustion each when each.tree().nodes().isEmpty() ->
+          "Farkas checked every path with symbolic inputs. Each path ends without the target, or"
+              + " has conditions that contradict each other.";
       case Certificate.Exhaustion each ->
           "Farkas followed every path with symbolic inputs (branch points: %d). Each path ends without the target, cannot get to it any more, or has conditions that contradict each other."
               .formatted(

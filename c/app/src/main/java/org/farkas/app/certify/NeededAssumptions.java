@@ -110,7 +110,8 @@ final class NeededAssumptions {
         .forEach(each -> needed.put(each, assumptions));
   }
 
-  private Map<Set<NamedAssumption>, List<Target>> groups() {
+  /** What {@link #of} has returned. */
+  Map<Set<NamedAssumption>, List<Target>> groups() {
     Map<Set<NamedAssumption>, List<Target>> groups = new LinkedHashMap<>();
     needed.forEach((claim, set) -> groups.computeIfAbsent(set, _ -> new ArrayList<>()).add(claim));
     return groups;

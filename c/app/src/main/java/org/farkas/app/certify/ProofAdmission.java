@@ -5,7 +5,9 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.CheckedProgram;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.NullMarked;
  * @param ownCallsOnly see {@link Surroundings#ownCallsOnly}
  * @param whole tells whether the user has interrupted; a check may outlast it
  * @param leastMillis the time that a check gets after a shorter search
+ * @param mostMillis if present, limits count work, and grow up to this while the checker needs more
  */
 @NullMarked
 public record ProofAdmission(
@@ -39,9 +42,32 @@ public record ProofAdmission(
     GenerateOptions options,
     boolean ownCallsOnly,
     Budget whole,
-    long leastMillis) {
+    long leastMillis,
+    OptionalLong mostMillis) {
   /** The usual least time of a check. */
   public static final long LEAST_MILLIS = 6_000;
+
+  private static final int GROWTH = 4;
+
+  /** The checker's shortest attempt gets this part of a limit. */
+  private static final int ATTEMPTS_PER_LIMIT = 64;
+
+  /** For the proofs of a search. */
+  public ProofAdmission(
+      CheckedProgram engine,
+      GenerateOptions options,
+      boolean ownCallsOnly,
+      Budget whole,
+      long leastMillis) {
+    this(engine, options, ownCallsOnly, whole, leastMillis, OptionalLong.empty());
+  }
+
+  /** For the proofs that a project has committed, which every machine must judge alike. */
+  public static ProofAdmission ofCommittedProofs(
+      CheckedProgram engine, GenerateOptions options, Budget whole, long mostMillis) {
+    return new ProofAdmission(
+        engine, options, /* ownCallsOnly= */ true, whole, LEAST_MILLIS, OptionalLong.of(mostMillis));
+  }
 
   /** Returns the result with the checked certificates, and corrects the ledger. */
   public StrategyResult admitted(StrategyResult searched, Ledger ledger, long searchMillis) {
@@ -62,8 +88,8 @@ public record ProofAdmission(
       if (each.checked().isPresent()) {
         admitted.add(each);
       } else {
-        CheckingSolver solver =
-            CheckingSolver.byDefault(foundWithZ3, options.work().deterministic(), whole);
+        boolean counts = options.work().deterministic() || mostMillis.isPresent();
+        CheckingSolver solver = CheckingSolver.byDefault(foundWithZ3, counts, whole);
         admitted.addAll(checked(each, ledger, solver, Math.max(leastMillis, searchMillis)));
       }
     }
@@ -93,11 +119,11 @@ public record ProofAdmission(
     }
     ClaimsCheck check =
         new ClaimsCheck(engine, candidate, options.shapes(), options.precondition(), solver, whole);
-    NeededAssumptions needed = new NeededAssumptions(check, solver, ownCallsOnly, millis);
+    NeededAssumptions needed = neededAssumptions(check, claimed, solver, millis);
     List<Certificate> results = new ArrayList<>();
     Set<Target> unconfirmed = new LinkedHashSet<>(claimed);
     needed
-        .of(claimed, each -> reason(each).isPresent())
+        .groups()
         .forEach(
             (assumptions, targets) -> {
               List<NamedAssumption> missing =
@@ -129,6 +155,24 @@ public record ProofAdmission(
       List<NamedAssumption> missing, ExcludedEffects effects, Target target) {
     return new OpenReason.Conditional(
         missing, missing.stream().map(each -> effects.of(each, target)).distinct().toList());
+  }
+
+  /** Checks the claims, and again with a larger limit if the last one may have been too small. */
+  private NeededAssumptions neededAssumptions(
+      ClaimsCheck check, List<Target> claimed, CheckingSolver solver, long millis) {
+    Predicate<NamedAssumption> isAccepted = each -> reason(each).isPresent();
+    long startNanos = solver.nanoTime();
+    NeededAssumptions needed = new NeededAssumptions(check, solver, ownCallsOnly, millis);
+    long confirmed =
+        needed.of(claimed, isAccepted).entrySet().stream()
+            .filter(group -> group.getKey().stream().allMatch(isAccepted))
+            .mapToLong(group -> group.getValue().size())
+            .sum();
+    boolean mayLackWork =
+        (solver.nanoTime() - startNanos) / 1_000_000 >= millis / ATTEMPTS_PER_LIMIT;
+    return confirmed < claimed.size() && mayLackWork && GROWTH * millis <= mostMillis.orElse(0)
+        ? neededAssumptions(check, claimed, solver, GROWTH * millis)
+        : needed;
   }
 
   private static void reopen(Ledger ledger, Target target, OpenReason reason) {

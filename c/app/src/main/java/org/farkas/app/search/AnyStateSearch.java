@@ -36,7 +36,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class AnyStateSearch implements Route {
   private static final long MAX_INSTRUCTIONS = 1_000_000;
-  private static final Strategy PROVERS =
+
+  /** The searches for such proofs. */
+  public static final Strategy PROVERS =
       new Strategy(
           "any-state",
           List.of(IntervalSearch::new, ExploreSearch::new, BoundedSearch::new, PairSearch::new),
@@ -71,7 +73,7 @@ public final class AnyStateSearch implements Route {
     }
     Gathered all = new Gathered(task.ledger());
     all.start(found);
-    StrategyResult proofs = prove(task);
+    StrategyResult proofs = prove(task, PROVERS);
     proofs.certificates().forEach(all::add);
     all.add(proofs.effort());
     return all.result(found.complete());
@@ -91,7 +93,7 @@ public final class AnyStateSearch implements Route {
   }
 
   /** Adds proofs about the function's own targets to the ledger, and returns their certificates. */
-  public StrategyResult prove(UnitTask outer) {
+  public StrategyResult prove(UnitTask outer, Strategy provers) {
     String name = EntryKind.of(code.function().name()).unit();
     String function = code.source().function(name).flatMap(FunctionInfo::template).orElse(name);
     Ledger ledger = outer.ledger();
@@ -103,7 +105,7 @@ public final class AnyStateSearch implements Route {
       return proofs.result(false);
     }
     StrategyResult found =
-        PROVERS.run(
+        provers.run(
             task(own, outer.budget(), outer.settings(), outer.solvers(), outer.progress())
                 .withoutProgress(),
             1);

@@ -3,10 +3,12 @@ package org.farkas.app.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.certificate.Certificate;
+import org.farkas.certificate.ProofHint;
 import org.farkas.ir.Module;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.random.NumeralSearch;
@@ -152,6 +154,28 @@ public final class Strategies {
     List<Search.Factory> all = new ArrayList<>(SEARCHES.get(DEFAULT));
     other.searches().forEach(each -> all.add(LateSearch.after(400, each)));
     return new Strategy(DEFAULT + "+" + other.name(), all, Strategy.RandomUse.FIRST);
+  }
+
+  /** Repeats a committed proof for the targets of a task in a project run. It searches nothing. */
+  public static Strategy repeating(ProofHint hint) {
+    Search.Factory claims =
+        hint.argument() instanceof Certificate.Intervals
+            ? IntervalSearch::withCallSites
+            : (task, _, _) -> new HintedClaims(task, hint);
+    Search.Factory ofEntry =
+        (task, confirmer, statistics) ->
+            task.function().name().equals(hint.entry())
+                ? claims.open(task, confirmer, statistics)
+                : _ -> false;
+    return new Strategy("committed", List.of(ofEntry), Strategy.RandomUse.NEVER);
+  }
+
+  /** The strategy that {@link #proverOf} names, as it runs in a project. */
+  public static Optional<Strategy> prover(String name) {
+    return name.equals("intervals")
+        ? Optional.of(
+            new Strategy(name, List.of(IntervalSearch::withCallSites), Strategy.RandomUse.FIRST))
+        : plain().stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
   /** The name of the strategy that finds proofs of a kind. */

@@ -82,14 +82,18 @@ public final class CertificateJson {
             RecordJson.write(json, "form", assumption.form().get());
           }
         });
-    switch (certificate.argument()) {
+    argument(json, certificate.argument());
+    json.writeEndObject();
+  }
+
+  static void argument(JsonGenerator json, Certificate.Argument argument) throws IOException {
+    switch (argument) {
       case Certificate.Exhaustion exhaustion -> exhaustion(json, exhaustion);
       case Certificate.Unrolling unrolling -> RecordJson.write(json, "unrolling", unrolling);
       case Certificate.KInduction induction -> induction(json, induction);
       case Certificate.Invariant invariant -> InvariantJson.write(json, invariant);
       case Certificate.Intervals intervals -> IntervalsJson.write(json, intervals);
     }
-    json.writeEndObject();
   }
 
   private static void basis(JsonGenerator json, CertificateBasis basis) throws IOException {

@@ -236,7 +236,7 @@ public final class CertificateReader {
     return calls;
   }
 
-  private static Certificate.Argument argument(JsonNode root) {
+  static Certificate.Argument argument(JsonNode root) {
     if (root.has("unrolling")) {
       JsonNode unrolling = root.get("unrolling");
       return new Certificate.Unrolling(

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -24,13 +25,14 @@ import org.farkas.jvm.trial.Suite;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The committed files of a class: its test sources and their records.
+ * The committed files of a class: its test sources, their records, and what its proofs need.
  *
  * @param files by their paths in the folder of the class
  */
 @NullMarked
 public record ClassFiles(String className, SortedMap<String, byte[]> files) {
   public static final String RECORD = "scenarios.jsonl";
+  public static final String PROOFS = "proofs.jsonl";
   static final String FINDINGS_RECORD = "findings.jsonl";
   static final String TESTS = "tests/";
 
@@ -39,7 +41,7 @@ public record ClassFiles(String className, SortedMap<String, byte[]> files) {
     ClassFiles all = new ClassFiles(className, new TreeMap<>());
     Stream.concat(
             ProjectFiles.below(folder.resolve(TESTS), ".java").stream(),
-            Stream.of(RECORD, FINDINGS_RECORD).map(folder::resolve))
+            Stream.of(RECORD, FINDINGS_RECORD, PROOFS).map(folder::resolve))
         .filter(Files::isRegularFile)
         .forEach(
             it ->
@@ -94,6 +96,18 @@ public record ClassFiles(String className, SortedMap<String, byte[]> files) {
     return files.containsKey(name)
         ? RecordFile.parse(decoded(name), className + "/" + name)
         : SuiteRecord.empty();
+  }
+
+  /** The committed proofs. They may be wrong, or be about older code. */
+  public List<MethodProof> proofs() {
+    return MethodProof.parse(decoded(PROOFS));
+  }
+
+  /** The file with other proofs; empty if there are none. */
+  public Optional<OutputFile> fileOf(List<MethodProof> proofs) {
+    ClassFiles other = copy();
+    other.put(PROOFS, MethodProof.text(proofs));
+    return other.outputs().stream().filter(it -> it.path().equals(PROOFS) && !proofs.isEmpty()).findFirst();
   }
 
   public Ownership team() {

@@ -15,6 +15,9 @@ import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.committed.SuiteRecord.Fact;
 import org.farkas.app.project.store.CommittedModule;
+import org.farkas.app.search.Strategies;
+import org.farkas.certificate.ProofHint;
+import org.farkas.certificate.json.ProofHintJson;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Target;
 import org.farkas.job.project.ProjectOptions;
@@ -214,9 +217,22 @@ public final class KeptSuite {
     return review.record.sections().stream().filter(it -> it.function().name().equals(function));
   }
 
+  /** The committed proofs of a function. They may be wrong, or be about older code. */
+  public List<ProofHint> proofsOf(String function) {
+    return section(function)
+        .flatMap(it -> it.all(Fact.INFEASIBLE).stream())
+        .flatMap(it -> ProofHintJson.read(it, function).stream())
+        .toList();
+  }
+
   /** The strategies that have found proofs for a function. */
   public List<String> proversOf(String function) {
-    return section(function).flatMap(it -> it.all(Fact.PROOF).stream()).sorted().toList();
+    return Stream.concat(
+            section(function).flatMap(it -> it.all(Fact.PROOF).stream()),
+            proofsOf(function).stream().map(it -> Strategies.proverOf(it.argument())))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** The targets that the searches of earlier runs have left open. */

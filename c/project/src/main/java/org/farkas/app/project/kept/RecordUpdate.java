@@ -19,6 +19,8 @@ import org.farkas.app.committed.SuiteRecord.Fact;
 import org.farkas.app.committed.SuiteRecord.Section;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.store.ModuleHeader;
+import org.farkas.certificate.ProofHint;
+import org.farkas.certificate.json.ProofHintJson;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
@@ -55,14 +57,14 @@ public final class RecordUpdate {
    * The file.
    *
    * @param ledger has the verdicts
-   * @param provers by function, the strategies of its proofs
+   * @param proofs by function, those that the verdicts need
    */
   public static OutputFile of(
-      SuiteUpdate update, Ledger ledger, Function<String, List<String>> provers) {
+      SuiteUpdate update, Ledger ledger, Function<String, List<ProofHint>> proofs) {
     ModuleCode code = update.kept.review.code;
     return OutputFile.text(
         RecordFile.path(code.source().name()),
-        RecordFile.text(new RecordUpdate(update).record(ledger, provers)),
+        RecordFile.text(new RecordUpdate(update).record(ledger, proofs)),
         false);
   }
 
@@ -70,7 +72,7 @@ public final class RecordUpdate {
     return sections.computeIfAbsent(function, _ -> Section.of(Signature.named(function)));
   }
 
-  private SuiteRecord record(Ledger ledger, Function<String, List<String>> provers) {
+  private SuiteRecord record(Ledger ledger, Function<String, List<ProofHint>> proofs) {
     review.declarations.functions.forEach(it -> sections.put(it.name(), Section.of(it)));
     changed.addAll(review.code.functions());
     if (update.kept.committed.filter(it -> !it.derived()).isPresent()) {
@@ -85,7 +87,7 @@ public final class RecordUpdate {
           test.reasons().forEach(it -> changed.add(it.function()));
         });
     addOtherInputs();
-    addHints(ledger, provers);
+    addHints(ledger, proofs);
     addConstants();
     ModuleHeader now = review.code.header();
     return new SuiteRecord(
@@ -128,7 +130,6 @@ public final class RecordUpdate {
       old.all(Fact.ENTRY).stream()
           .filter(it -> review.code.engine().source().function(it).isPresent())
           .forEach(it -> section(function).add(Fact.ENTRY, it));
-      old.all(Fact.PROOF).forEach(it -> section(function).add(Fact.PROOF, it));
       update
           .kept
           .deleted
@@ -193,7 +194,7 @@ public final class RecordUpdate {
         });
   }
 
-  private void addHints(Ledger ledger, Function<String, List<String>> provers) {
+  private void addHints(Ledger ledger, Function<String, List<ProofHint>> proofs) {
     OpenTargets hints = new OpenTargets(review.code);
     Set<Target> open = new HashSet<>(ledger.targets());
     update.plan.tests().stream()
@@ -216,13 +217,9 @@ public final class RecordUpdate {
       hints
           .text(function, proved.negate().and(before::contains))
           .ifPresent(it -> section(function).add(Fact.OPEN, it));
-      if (changed.contains(function)
-          || Optional.ofNullable(sections.get(function))
-              .filter(it -> !it.all(Fact.PROOF).isEmpty())
-              .isEmpty()
-          || hints.targetsOf(function).stream().anyMatch(proved.and(before::contains))) {
-        provers.apply(function).forEach(it -> section(function).add(Fact.PROOF, it));
-      }
+      proofs
+          .apply(function)
+          .forEach(it -> section(function).add(Fact.INFEASIBLE, ProofHintJson.write(it, function)));
     }
   }
 

@@ -161,17 +161,6 @@ record FunctionResult(
                 progress.stages()));
   }
 
-  /** The strategies of its proofs of some targets, which are given by their ids. */
-  List<String> provers(Set<String> infeasible) {
-    return certificates.stream()
-        .filter(
-            it ->
-                it.claims().stream().map(Certificate.Claim::target).anyMatch(infeasible::contains))
-        .map(it -> Strategies.proverOf(it.argument()))
-        .distinct()
-        .toList();
-  }
-
   FunctionResult without(List<Finding> some) {
     List<Finding> left = findings.stream().filter(each -> !some.contains(each)).toList();
     return new FunctionResult(

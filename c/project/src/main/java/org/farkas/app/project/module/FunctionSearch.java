@@ -14,6 +14,8 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.project.function.FunctionSteps;
 import org.farkas.app.project.function.Stage;
+import org.farkas.certificate.ProofHint;
+import org.farkas.app.search.AnyStateSearch;
 import org.farkas.app.search.ReplacementSearch;
 import org.farkas.app.search.Strategies;
 import org.farkas.base.Budget;
@@ -80,6 +82,7 @@ final class FunctionSearch implements SearchPasses.Unit {
   private final FunctionSteps steps;
   private final FunctionStrengthening strengthening;
   private final TestChoice choice;
+  private final CommittedProofs committedProofs;
 
   /** The inputs of the tests and findings that an earlier run has simplified. */
   private final Set<InputVector> simple = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -123,6 +126,7 @@ final class FunctionSearch implements SearchPasses.Unit {
                 module.engine, options, /* ownCallsOnly= */ true, time.whole(), checkMillis));
     this.strengthening = new FunctionStrengthening(module, name, scope, time, steps);
     this.choice = new TestChoice(module, scope, options.work(), time.whole());
+    this.committedProofs = new CommittedProofs(module, name, scope, policy, time.whole());
     this.undecided = scope.undecided();
   }
 
@@ -364,9 +368,22 @@ final class FunctionSearch implements SearchPasses.Unit {
             .toList());
   }
 
+  /** Takes the proofs of the record that the checker confirms. */
+  void confirmCommittedProofs() {
+    if (status == ExitStatus.DECIDED && !module.suite().proofsOf(name).isEmpty()) {
+      Ledger credited = choice.credited(result.tests().stream().filter(Candidate::clean).toList());
+      guarded(() -> adopt(committedProofs.addedTo(result, it -> !credited.covered(it))));
+    }
+  }
+
+  /** What the record needs for the proofs of some of the module's targets. */
+  List<ProofHint> proofsToCommit(Set<Target> infeasible) {
+    return committedProofs.hints(result, infeasible::contains);
+  }
+
   /**
-   * Repeats the proofs of an earlier run, of which a fresh clone has only the strategies. They get
-   * ample time, so that a slow machine gives the same verdicts.
+   * Searches for the proofs that an edit has outdated, or that the record of an earlier release
+   * lacks. The strategies that found them get ample time.
    */
   void proveAgain(Set<Target> knownOpen) {
     List<String> provers = module.suite().proversOf(name);
@@ -379,7 +396,7 @@ final class FunctionSearch implements SearchPasses.Unit {
       proveForAnyState(wantedProofs().stream().filter(due).toList(), time.budget(millis));
     }
     for (Strategy prover :
-        Strategies.plain().stream().filter(it -> provers.contains(it.name())).toList()) {
+        provers.stream().flatMap(it -> Strategies.prover(it).stream()).toList()) {
       List<Target> targets = wantedTargets().stream().filter(due).toList();
       if (!targets.isEmpty()) {
         guarded(
@@ -450,7 +467,7 @@ final class FunctionSearch implements SearchPasses.Unit {
         () -> {
           Ledger ledger = scope.only(targets);
           StrategyResult found =
-              module.engine.proveForAnyState(name, ledger, budget, module.progress(name));
+              module.engine.proveForAnyState(name, AnyStateSearch.PROVERS, ledger, budget, module.progress(name));
           adopt(
               PassMerge.of(
                   result,

@@ -286,6 +286,7 @@ public final class ModuleRun {
 
   private void search(List<FunctionSearch> all) {
     if (judged.isPresent()) {
+      time.forEach(Rank.SWEEP, all, FunctionSearch::confirmCommittedProofs);
       Set<Target> open = module.suite().knownOpen();
       time.forEach(Rank.SWEEP, all, each -> each.proveAgain(open));
     }
@@ -424,10 +425,9 @@ public final class ModuleRun {
     List<OutputFile> files = new ArrayList<>(suite.delivered().files());
     if (update.isPresent()) {
       Ledger ledger = outcome.unit().ledger();
-      Set<String> infeasible =
+      Set<Target> infeasible =
           ledger.targets().stream()
               .filter(it -> ledger.verdict(it) instanceof Verdict.Infeasible)
-              .map(Target::id)
               .collect(Collectors.toSet());
       files.add(
           RecordUpdate.of(
@@ -435,7 +435,7 @@ public final class ModuleRun {
               ledger,
               name ->
                   Optional.ofNullable(searches.get(name))
-                      .map(it -> it.result().provers(infeasible))
+                      .map(it -> it.proofsToCommit(infeasible))
                       .orElse(List.of())));
       update.get().notes().forEach(module.user::note);
     }
