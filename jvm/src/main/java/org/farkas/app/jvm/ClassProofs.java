@@ -4,17 +4,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.function.Supplier;
-import org.farkas.app.jvm.kept.MethodProof;
-import org.farkas.jvm.classes.Goal;
-import org.farkas.report.TargetKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.farkas.app.certify.CertificateSolver;
 import org.farkas.app.certify.CertifyResult;
+import org.farkas.app.jvm.kept.MethodProof;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Ledger;
@@ -22,11 +20,13 @@ import org.farkas.criteria.Target;
 import org.farkas.job.Subject;
 import org.farkas.job.Version;
 import org.farkas.job.output.OutputFile;
+import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.classes.LoopFact;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.relaxed.DeadBranches;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.report.TargetKeys;
 import org.jspecify.annotations.NullMarked;
 
 /** Enters the dead branches of a class in its ledger, with a certificate for each method. */
@@ -68,11 +68,7 @@ final class ClassProofs {
     Map<MethodFacts, List<Target>> byMethod =
         ledger.targets().stream()
             .filter(target -> proved.containsKey(goal(target)))
-            .collect(
-                Collectors.groupingBy(
-                    this::method,
-                    LinkedHashMap::new,
-                    Collectors.toList()));
+            .collect(Collectors.groupingBy(this::method, LinkedHashMap::new, Collectors.toList()));
     List<OutputFile> files = new ArrayList<>();
     byMethod.forEach(
         (method, targets) ->

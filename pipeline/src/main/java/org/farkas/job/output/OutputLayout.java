@@ -46,7 +46,7 @@ public record OutputLayout(Path folder) implements OwnedFiles.Evidence {
   /** These names are Farkas's own in any folder. */
   private static final Pattern DISTINCTIVE =
       Pattern.compile(
-          "scenarios/farkas-\\w+\\.json|(scenarios|findings)\\.jsonl|paths-resume\\.json");
+          "scenarios/farkas-\\w+\\.json|(scenarios|findings|proofs)\\.jsonl|paths-resume\\.json");
 
   private static final Pattern SIGNATURE = Pattern.compile("([Ww]ritten|Generated) by Farkas");
 

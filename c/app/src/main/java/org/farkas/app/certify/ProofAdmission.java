@@ -66,7 +66,12 @@ public record ProofAdmission(
   public static ProofAdmission ofCommittedProofs(
       CheckedProgram engine, GenerateOptions options, Budget whole, long mostMillis) {
     return new ProofAdmission(
-        engine, options, /* ownCallsOnly= */ true, whole, LEAST_MILLIS, OptionalLong.of(mostMillis));
+        engine,
+        options,
+        /* ownCallsOnly= */ true,
+        whole,
+        LEAST_MILLIS,
+        OptionalLong.of(mostMillis));
   }
 
   /** Returns the result with the checked certificates, and corrects the ledger. */

@@ -29,7 +29,6 @@ import org.farkas.frontend.clang.driver.CrossFlags;
 import org.farkas.frontend.clang.text.ContinuedComments;
 import org.farkas.frontend.clang.text.NestingDepth;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.SourceModel;
 import org.farkas.source.language.DataModel;
 import org.farkas.source.language.Language;
 import org.farkas.source.marks.UnmarkedCode;
@@ -150,11 +149,11 @@ final class CheckedSources {
   }
 
   /** The code that the build compiles otherwise. A place belongs to the function before it. */
-  List<UnmarkedCode> misread(SourceModel model) {
+  List<UnmarkedCode> misread(List<FunctionInfo> functions) {
     Map<List<String>, UnmarkedCode> byOwner = new LinkedHashMap<>();
     for (SourceSpan place : misread) {
       String owner =
-          model.functions().stream()
+          functions.stream()
               .filter(each -> each.defined() && each.where().line() <= place.line())
               .filter(each -> isSame(each.where().file(), place.file()))
               .max(Comparator.comparingInt(each -> each.where().line()))

@@ -296,7 +296,7 @@ public final class ClangFrontEnd {
         source.warnings(),
         sources.copies(),
         CppDoubles.NONE,
-        sources.misread(settled),
+        sources.misread(settled.functions()),
         new MutatedProgram(
             source.mutated(),
             new MutatedProgram.Recipe(

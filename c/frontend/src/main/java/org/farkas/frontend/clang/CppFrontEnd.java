@@ -187,7 +187,8 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
         Set.of(),
         HostCopies.NONE,
         source.doubles(),
-        Stream.concat(source.unmarked().stream(), sources.misread(model).stream()).toList(),
+        Stream.concat(source.unmarked().stream(), sources.misread(model.functions()).stream())
+            .toList(),
         new MutatedProgram(
             source.mutated(),
             new MutatedProgram.Recipe(
@@ -207,8 +208,9 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
         && source.unmarked().stream()
             .anyMatch(each -> Path.of(each.where().file()).endsWith(file.getFileName()))) {
       throw ClangFlags.notForCpp(
-          "the file has code only in lambdas outside functions, which are not supported",
-          "move their code into functions");
+          "the file has code only in coroutines, or in lambdas outside functions, which are not"
+              + " supported",
+          "move their code into ordinary functions");
     }
   }
 

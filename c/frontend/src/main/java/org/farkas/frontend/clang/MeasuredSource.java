@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerScope;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -41,6 +42,7 @@ import org.farkas.model.SwitchInfo;
 import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.language.Language;
 import org.farkas.source.marks.MarkRequest;
+import org.farkas.source.marks.UnmarkedCode;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
@@ -64,13 +66,18 @@ public record MeasuredSource(
 
   private static final int MAX_MUTANTS = 4_000;
 
-  /** The decisions of the functions that are measured. */
+  /**
+   * The decisions of the functions that are measured.
+   *
+   * @param unmarked the code of the measured files that has no targets
+   */
   public record Model(
       Path file,
       List<Definition> functions,
       List<Decision> decisions,
       List<Condition> conditions,
-      List<SwitchInfo> switches)
+      List<SwitchInfo> switches,
+      List<UnmarkedCode> unmarked)
       implements DecisionModel {
     @Override
     public Optional<Definition> function(String name) {
@@ -165,7 +172,7 @@ public record MeasuredSource(
             .readWith(
                 request.file(),
                 scratch.resolve("preprocessed"),
-                (text, unit, original) -> of(request, text, unit, original, flags));
+                (text, unit, original) -> of(request, text, unit, original, flags, sources));
     return Optional.of(source).filter(each -> !each.sites().isEmpty());
   }
 
@@ -208,7 +215,8 @@ public record MeasuredSource(
     List<Definition> functions =
         List.of(new Definition(name, name, places.whereNamed(node), false));
     Model model =
-        new Model(file, functions, finder.decisions(), finder.conditions(), finder.switches());
+        new Model(
+            file, functions, finder.decisions(), finder.conditions(), finder.switches(), List.of());
     return new MeasuredSource(
         model, text, finder.sites(), Language.C, List.of(), Optional.empty(), List.of());
   }
@@ -218,7 +226,8 @@ public record MeasuredSource(
       String text,
       TranslationUnit unit,
       OriginalText original,
-      List<String> flags) {
+      List<String> flags,
+      CheckedSources sources) {
     boolean cpp = request.language() == Language.CPP;
     DecisionFinder finder =
         cpp
@@ -226,7 +235,10 @@ public record MeasuredSource(
             : new DecisionFinder(original, text, request.marks(), false);
     MutantFinder mutants = new MutantFinder(original, text, request.mutated() != Mutated.NOTHING);
     List<Definition> functions = new ArrayList<>();
-    List<AstNode> all = cpp ? new CppDeclarations(unit).definitions() : definitions(unit);
+    Optional<CppDeclarations> declarations =
+        cpp ? Optional.of(new CppDeclarations(unit)) : Optional.empty();
+    List<AstNode> all =
+        declarations.map(CppDeclarations::definitions).orElseGet(() -> definitions(unit));
     List<AstNode> measured = new ArrayList<>();
     for (AstNode node : all) {
       SourceSpan where = original.whereNamed(node);
@@ -250,10 +262,18 @@ public record MeasuredSource(
         measured.add(node);
       }
     }
+    declarations.ifPresent(it -> it.noteOtherCode(finder));
     finder.finish();
+    Stream<UnmarkedCode> unmarked =
+        Stream.concat(finder.skipped().stream(), sources.misread(List.of()).stream());
     Model model =
         new Model(
-            request.file(), functions, finder.decisions(), finder.conditions(), finder.switches());
+            request.file(),
+            functions,
+            finder.decisions(),
+            finder.conditions(),
+            finder.switches(),
+            unmarked.filter(it -> request.measured().test(Path.of(it.where().file()))).toList());
     Optional<CallMarks> calls =
         request.recordsCalls()
             ? callMarks(new CallMarker(unit, text, cpp, all), model, measured)

@@ -28,7 +28,6 @@ import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.instrument.HitMarks;
 import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.ir.MutantSwitch;
-import org.farkas.model.DecisionModel;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.run.SymbolTable;
 import org.farkas.source.language.Language;
@@ -117,7 +116,7 @@ public record LibraryObject(
   private static final Pattern NULL_PLUS_ZERO = Pattern.compile(" = icmp eq i1 (?=.*!nosanitize)");
 
   /** The decisions of a file. Its slots follow those of the files before it. */
-  public record Marked(DecisionModel model, HitMarks marks, int firstSlot) {
+  public record Marked(MeasuredSource.Model model, HitMarks marks, int firstSlot) {
     public int endSlot() {
       return firstSlot + marks.slots();
     }

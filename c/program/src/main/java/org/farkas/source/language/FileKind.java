@@ -10,6 +10,11 @@ import org.jspecify.annotations.NullMarked;
 public enum FileKind {
   /** It is compiled by itself. */
   SOURCE("(?i:c|cc|cpp|cxx|c\\+\\+)"),
+  /**
+   * It is compiled by itself, but Farkas cannot test it: a C++ module, assembly, or a relative of
+   * C. The name decides only where no build says what is compiled.
+   */
+  OTHER_SOURCE("cppm|ccm|cxxm|c\\+\\+m|ixx|mpp|cp|S|s|sx|asm|mm|cu|ino"),
   HEADER("h|H|hh|hpp|hxx"),
   /** It has the bodies for a header, which includes it. */
   HEADER_BODIES("inl|ipp|tpp|tcc"),

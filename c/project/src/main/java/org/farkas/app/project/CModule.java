@@ -346,7 +346,7 @@ final class CModule implements Project.Source {
 
   private Project.Opened withoutFunctions() {
     store.withoutFunctions();
-    scope = new ModuleScope(List.of(file()), Map.of(), List.of());
+    scope = ModuleScope.withoutFunctions(file());
     return (_, _) -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
   }
 

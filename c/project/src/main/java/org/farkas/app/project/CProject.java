@@ -29,6 +29,7 @@ import org.farkas.app.project.library.MeasuredFiles;
 import org.farkas.app.project.module.ExclusiveHeaders;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.UnfinishedRun;
+import org.farkas.app.project.scope.IncludedSources;
 import org.farkas.app.project.scope.InstanceCensus;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
@@ -492,6 +493,9 @@ public final class CProject implements Project, AutoCloseable {
               });
       scope.read().forEach(each -> read.add(Path.of(each)));
     }
+    untested.addAll(inventory.otherSources(read));
+    untested.addAll(IncludedSources.uncounted(modules.stream().map(CModule::scope).toList()));
+    measured.ifPresent(it -> untested.addAll(it.unmarkedBesides(untested)));
     measured.ifPresent(it -> read.addAll(it.headers));
     List<String> system = modules.stream().flatMap(CModule::systemFolders).distinct().toList();
     Predicate<Path> chosen =
@@ -570,6 +574,11 @@ public final class CProject implements Project, AutoCloseable {
    * itself.
    */
   boolean isOwnHeader(Path file) {
-    return !file.startsWith("..") && !filter.excludes(file) && !sources.contains(file);
+    return !file.startsWith("..") && !filter.excludes(file) && !isSource(file);
+  }
+
+  /** Whether a file, named from the root, is compiled by itself. */
+  boolean isSource(Path file) {
+    return sources.contains(file);
   }
 }

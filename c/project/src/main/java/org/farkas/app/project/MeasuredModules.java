@@ -20,12 +20,15 @@ import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.criteria.Criterion;
+import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.OpenReason;
 import org.farkas.model.SourceFunction;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.Untested;
 import org.farkas.source.language.Language;
+import org.farkas.source.marks.UnmarkedCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -45,6 +48,9 @@ final class MeasuredModules {
 
   /** The headers and the places of the functions that it has reported. */
   final Set<Path> headers = new HashSet<>();
+
+  /** The source files that it has reported. */
+  private final Set<Path> unopened = ConcurrentHashMap.newKeySet();
 
   private final Set<String> places = new HashSet<>();
   private final Map<Path, Optional<Integer>> left = new ConcurrentHashMap<>();
@@ -117,6 +123,7 @@ final class MeasuredModules {
 
   /** The result of a source file that is not opened; empty if it belongs to no library. */
   Optional<ModuleReport> of(Path file, String name) {
+    models.of(file).ifPresent(_ -> unopened.add(file));
     return module(file, file::equals)
         .map(it -> it.store(name, new OpenReason.NoTime(), project.layout));
   }
@@ -178,6 +185,40 @@ final class MeasuredModules {
                   project.layout));
         });
     return reports;
+  }
+
+  /**
+   * The code without targets in the files that only library suites have measured.
+   *
+   * @param named what the open modules have left untested
+   */
+  List<Untested> unmarkedBesides(List<Untested> named) {
+    Set<String> seen =
+        named.stream().map(Untested::place).collect(Collectors.toCollection(HashSet::new));
+    List<Untested> more = new ArrayList<>();
+    for (MeasuredSource.Model model : models.all()) {
+      for (UnmarkedCode code : model.unmarked()) {
+        Path file = project.layout.relative(Path.of(code.where().file()));
+        // The name of a measured C++ function ends with its number.
+        String owner =
+            model
+                .function(code.owner())
+                .map(MeasuredSource.Definition::qualifiedName)
+                .orElse(code.owner());
+        Untested untested =
+            Untested.estimated(file.toString(), code.where().line(), owner, code.reason());
+        boolean isLeft =
+            unopened.contains(file)
+                || headers.contains(file)
+                || (!unopened.isEmpty()
+                    && project.isOwnHeader(file)
+                    && project.headerOwners.isSelected(file));
+        if (isLeft && seen.add(untested.place())) {
+          more.add(untested);
+        }
+      }
+    }
+    return more;
   }
 
   /** A module may have claimed the functions of a header since. */

@@ -40,6 +40,9 @@ final class ModuleFunctions {
   private final List<Untested> untested = new ArrayList<>();
   private final List<Definition> claimed = new ArrayList<>();
 
+  private final List<String> defined = new ArrayList<>();
+  private final Map<String, Untested> included = new HashMap<>();
+
   private final Set<String> executed;
   private final List<ModuleSurvey.Instance> instances;
 
@@ -65,8 +68,17 @@ final class ModuleFunctions {
       // A #line directive may name a file that does not exist.
       if (file.equals(source.file()) || !Files.exists(project.layout.root().resolve(file))) {
         own(each);
+        defined.add(ModuleScope.key(file, each.where(), ""));
       } else if (isOwnHeader(file)) {
         ofHeader(each);
+      } else if (project.filter.takes(file) && project.isSource(file)) {
+        included.put(
+            ModuleScope.key(file, each.where(), ""),
+            Untested.estimated(
+                file.toString(),
+                each.where().line(),
+                each.shownName(),
+                "it exists only where %s includes its file".formatted(source.file())));
       }
     }
     survey.unmarked().forEach(this::unmarked);
@@ -243,7 +255,18 @@ final class ModuleFunctions {
 
   /** What the module leaves untested if it finishes. */
   ModuleScope scope() {
-    return new ModuleScope(read, unclaimed, untested, requests(), leftInstances);
+    return scope(untested);
+  }
+
+  private ModuleScope scope(List<Untested> left) {
+    return new ModuleScope(
+        read,
+        unclaimed,
+        left,
+        requests(),
+        leftInstances,
+        Map.of(source.file().toString(), defined),
+        included);
   }
 
   private Map<String, String> requests() {
@@ -265,6 +288,6 @@ final class ModuleFunctions {
                 each ->
                     Untested.estimated(
                         file(each).toString(), each.where().line(), each.shownName(), reason));
-    return new ModuleScope(read, unclaimed, lost.toList(), requests(), leftInstances);
+    return scope(lost.toList());
   }
 }

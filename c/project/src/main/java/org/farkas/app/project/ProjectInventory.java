@@ -49,6 +49,9 @@ import org.jspecify.annotations.NullMarked;
 /** The files of a project as its build sees them, and which of them a run tests. It parses none. */
 @NullMarked
 final class ProjectInventory {
+  private static final String OTHER_SOURCE =
+      "C++ modules, assembly, other languages and sources with unusual suffixes are not supported";
+
   final ProjectSources sources;
 
   /** For paths from the root. */
@@ -103,7 +106,7 @@ final class ProjectInventory {
             ? PlainFolder.EMPTY
             : PlainFolder.of(home, ProjectFiles.real(results));
     this.build = describe(new BuildInspector(selection.build(), measures, out, user, whole));
-    scope.learn(build.compilations());
+    scope.learn(build.inputs());
     build
         .compilations()
         .forEach(it -> compiled.computeIfAbsent(it.file(), _ -> new ArrayList<>()).add(it));
@@ -293,6 +296,32 @@ final class ProjectInventory {
             source, all, root, flags -> ModuleRequest.joined(flags, typed.apply(file), file, root));
   }
 
+  /**
+   * The sources in scope that Farkas cannot test, such as C++ modules and assembly.
+   *
+   * @param read the files that the modules were compiled from, named from the root
+   */
+  List<Untested> otherSources(Set<Path> read) {
+    Path root = sources.root();
+    Set<Path> built = Set.copyOf(build.otherSources());
+    return anyOtherSources()
+        .filter(
+            file ->
+                built.contains(file)
+                    || (!build.isComplete() && !read.contains(root.relativize(file))))
+        .map(root::relativize)
+        .filter(filter::takes)
+        .map(file -> Untested.ofFile(file.toString(), OTHER_SOURCE))
+        .toList();
+  }
+
+  /** Such files of the project, whether or not the build compiles them. */
+  private Stream<Path> anyOtherSources() {
+    return Stream.concat(build.otherSources().stream(), tree.files(FileKind.OTHER_SOURCE).stream())
+        .filter(file -> file.startsWith(sources.root()) && Files.isRegularFile(file))
+        .distinct();
+  }
+
   /** A warning for each glob of {@code --also} that matches no file. */
   private List<String> unusedGlobs() {
     List<Path> files =
@@ -334,11 +363,27 @@ final class ProjectInventory {
         leftOut(modules, read));
   }
 
+  /** The project's headers with code that only {@code -isystem} keeps out of the run. */
+  private Stream<Path> systemHeaders(List<ModuleSource> modules) {
+    List<String> folders =
+        modules.stream().flatMap(ModuleFunctions::systemFolders).distinct().toList();
+    Path root = sources.root();
+    return headersWithCode(
+            file ->
+                folders.stream().anyMatch(root.relativize(file)::startsWith)
+                    && filter.takes(root.relativize(file)))
+        .stream()
+        .map(root::relativize);
+  }
+
   private List<BuildReport.LeftOut> leftOut(List<ModuleSource> modules, Set<Path> read) {
     Path root = sources.root();
     SortedMap<Path, Optional<Reason>> files = new TreeMap<>();
     for (Path file :
-        Stream.concat(tree.files(FileKind.SOURCE).stream(), compiled.keySet().stream()).toList()) {
+        Stream.of(
+                tree.files(FileKind.SOURCE).stream(), compiled.keySet().stream(), anyOtherSources())
+            .flatMap(each -> each)
+            .toList()) {
       Path name = root.relativize(file);
       Reason other = filter.takes(name) ? Reason.NOT_COMPILED : Reason.NOT_CHOSEN;
       files.put(name, scope.reason(file, root).or(() -> Optional.of(other)));
@@ -352,6 +397,8 @@ final class ProjectInventory {
         files.put(name, reason);
       }
     }
+    otherSources(read).forEach(each -> files.put(Path.of(each.file()), Optional.empty()));
+    systemHeaders(modules).forEach(each -> files.put(each, Optional.of(Reason.VENDORED)));
     modules.forEach(each -> files.put(each.file(), Optional.empty()));
     return LeftOutFiles.of(files);
   }

@@ -58,15 +58,11 @@ public final class ProjectListing {
       functions.entrySet().removeIf(it -> it.getValue() == 0 && !sources.contains(it.getKey()));
       BuildReport build = inventory.report(modules, read);
       StringBuilder text = new StringBuilder(table(functions));
-      for (ModuleSource each : modules) {
-        Path file = each.file();
-        inventory
-            .otherConfigurations(each)
-            .forEach(
-                it ->
-                    text.append(Printable.line("Not tested: " + file + ": " + it.reason()))
-                        .append('\n'));
-      }
+      Stream.concat(
+              modules.stream().flatMap(each -> inventory.otherConfigurations(each).stream()),
+              inventory.otherSources(read).stream())
+          .map(it -> Printable.line("Not tested: " + it.file() + ": " + it.reason()))
+          .forEach(line -> text.append(line).append('\n'));
       return text + BuildText.of(build, style);
     }
   }

@@ -107,7 +107,9 @@ public record ClassFiles(String className, SortedMap<String, byte[]> files) {
   public Optional<OutputFile> fileOf(List<MethodProof> proofs) {
     ClassFiles other = copy();
     other.put(PROOFS, MethodProof.text(proofs));
-    return other.outputs().stream().filter(it -> it.path().equals(PROOFS) && !proofs.isEmpty()).findFirst();
+    return other.outputs().stream()
+        .filter(it -> it.path().equals(PROOFS) && !proofs.isEmpty())
+        .findFirst();
   }
 
   public Ownership team() {

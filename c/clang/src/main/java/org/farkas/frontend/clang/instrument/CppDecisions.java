@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Expressions;
@@ -85,7 +86,11 @@ final class CppDecisions {
   }
 
   private void note(AstNode node, String what) {
-    skipped.add(new UnmarkedCode(original.where(node), owner, what));
+    note(original.where(node), what);
+  }
+
+  void note(SourceSpan where, String what) {
+    skipped.add(new UnmarkedCode(where, owner, what));
   }
 
   /** Returns false for a node that is visited as in C. */

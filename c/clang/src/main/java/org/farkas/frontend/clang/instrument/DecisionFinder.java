@@ -99,6 +99,12 @@ public final class DecisionFinder {
     cppDecisions.skipLambdas(declaration);
   }
 
+  /** Notes a function whose body libclang shows as neither a block nor a try block. */
+  public void skipCoroutine(String name, AstNode definition) {
+    cppDecisions.enter(name);
+    cppDecisions.note(original.whereNamed(definition), "a coroutine");
+  }
+
   /** The code that cannot be marked. */
   public List<UnmarkedCode> skipped() {
     return cppDecisions.skipped();

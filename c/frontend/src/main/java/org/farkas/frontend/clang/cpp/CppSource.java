@@ -26,7 +26,6 @@ import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.constants.ConstantFinder;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
-import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.LinkedSymbols;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
@@ -170,9 +169,7 @@ public final class CppSource {
       probes.mutants(node, mutantFinder.function(name, node), flags, true);
       flow.add(name, node);
     }
-    declarations
-        .initialised()
-        .forEach(each -> finder.skipLambdas(CppNames.qualified(each.cursor()), each));
+    declarations.noteOtherCode(finder);
     finder.finish();
     dependences =
         Stream.concat(BuildDependences.in(unit, text, flags).stream(), ofGcc.all().stream())

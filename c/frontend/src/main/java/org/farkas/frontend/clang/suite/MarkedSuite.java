@@ -70,7 +70,12 @@ public record MarkedSuite(Path file, Set<Integer> decisions, Set<Integer> switch
     HitMarks hits =
         new HitMarks(
             new MeasuredSource.Model(
-                model.file(), model.functions(), model.decisions(), model.conditions(), switches));
+                model.file(),
+                model.functions(),
+                model.decisions(),
+                model.conditions(),
+                switches,
+                List.of()));
     String marked = hits.instrumentSteps(expanded, match.sites, /* cpp= */ false);
     Path file = includes.write(suite, marked, match.sites, hits.stepDeclarations(0), folder);
     hits.unmarked().map(Decision::id).forEach(match.decisions::remove);

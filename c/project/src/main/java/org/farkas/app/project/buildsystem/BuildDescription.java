@@ -1,17 +1,20 @@
 package org.farkas.app.project.buildsystem;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.SourceFile;
+import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * What a project's build compiles.
  *
  * @param taken the command or the database, as reports name it
- * @param compilations with absolute paths in the project; a file may have several
+ * @param inputs its compilations in any language, with absolute paths in the project; a file may
+ *     have several
  * @param problem why files may be missing
  * @param others the project's other builds, each as the argument that chooses it
  * @param products by target, a text that changes with what it links and with the sources that
@@ -22,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 public record BuildDescription(
     Origin origin,
     String taken,
-    List<SourceFile> compilations,
+    List<SourceFile> inputs,
     Optional<Problem> problem,
     List<String> others,
     Map<String, String> products) {
@@ -55,27 +58,40 @@ public record BuildDescription(
    */
   public record Problem(String cause, String advice) {}
 
-  static BuildDescription of(Origin origin, String taken, List<SourceFile> compilations) {
-    return new BuildDescription(origin, taken, compilations, Optional.empty(), List.of(), Map.of());
+  static BuildDescription of(Origin origin, String taken, List<SourceFile> inputs) {
+    return new BuildDescription(origin, taken, inputs, Optional.empty(), List.of(), Map.of());
+  }
+
+  /** The compilations of C and C++ sources. */
+  public List<SourceFile> compilations() {
+    return inputs.stream().filter(each -> FileKind.SOURCE.has(each.file())).toList();
+  }
+
+  /** The files that it compiles besides those, such as C++ modules and assembly. */
+  public List<Path> otherSources() {
+    return inputs.stream()
+        .map(SourceFile::file)
+        .filter(each -> !FileKind.SOURCE.has(each))
+        .toList();
   }
 
   public BuildDescription failing(String cause, String advice) {
     return new BuildDescription(
-        origin, taken, compilations, Optional.of(new Problem(cause, advice)), others, products);
+        origin, taken, inputs, Optional.of(new Problem(cause, advice)), others, products);
   }
 
   BuildDescription besides(List<String> builds) {
     return new BuildDescription(
         origin,
         taken,
-        compilations,
+        inputs,
         problem,
         Stream.concat(others.stream(), builds.stream()).toList(),
         products);
   }
 
   BuildDescription making(Map<String, String> made) {
-    return new BuildDescription(origin, taken, compilations, problem, others, made);
+    return new BuildDescription(origin, taken, inputs, problem, others, made);
   }
 
   /** Whether the files that it does not name are known to be no part of the build. */

@@ -59,8 +59,7 @@ public final class BuildInspector {
     return BuildDescription.of(
         Origin.DATABASE,
         home.relativize(ProjectFiles.real(database)).toString(),
-        CompilationDatabase.read(
-            database, object -> Optional.of(BuildTarget.ofObject(object)), user::note));
+        CompilationDatabase.read(database, object -> Optional.of(BuildTarget.ofObject(object))));
   }
 
   /** The description of a file that is named by itself. */

@@ -115,8 +115,7 @@ final class CMakeBuild extends ConfiguredBuild {
       workspace.generateHeaders(
           List.of("cmake", "--build", build.toString(), jobs(), "--target", target));
     }
-    return CompilationDatabase.read(
-        build.resolve(CompilationDatabase.FILE_NAME), targets::of, workspace.user::note);
+    return CompilationDatabase.read(build.resolve(CompilationDatabase.FILE_NAME), targets::of);
   }
 
   @Override

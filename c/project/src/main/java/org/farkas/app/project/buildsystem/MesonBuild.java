@@ -96,8 +96,7 @@ final class MesonBuild extends ConfiguredBuild {
             object ->
                 Optional.of(
                     byOutput.getOrDefault(
-                        BuildTarget.nameIn(object), BuildTarget.ofObject(object))),
-            workspace.user::note)
+                        BuildTarget.nameIn(object), BuildTarget.ofObject(object))))
         .stream()
         .map(each -> each.with(flags -> withoutObjectFolders(flags, build)))
         .toList();

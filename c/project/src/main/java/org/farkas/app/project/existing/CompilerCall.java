@@ -23,7 +23,6 @@ import org.jspecify.annotations.NullMarked;
 record CompilerCall(Path compiler, Path directory, List<List<String>> arguments) {
   private static final Pattern OUTPUT = Pattern.compile("-o|-M[FTQJ]");
   private static final Pattern NO_OBJECT = Pattern.compile("-[ESM]|-MM|-fsyntax-only|-###");
-  private static final Pattern SOURCE = Pattern.compile("(?s).*\\.(c|C|cc|cpp|cxx|c\\+\\+)");
 
   /** These have been applied to the instrumented text, or would object to its extensions. */
   private static final Pattern ONLY_FOR_ORIGINAL =
@@ -62,8 +61,13 @@ record CompilerCall(Path compiler, Path directory, List<List<String>> arguments)
     return arguments.stream().map(List::getFirst).filter(each -> !each.startsWith("-"));
   }
 
+  /** Whether it only preprocesses, checks, or stops at assembly. */
+  boolean makesNoObject() {
+    return has(NO_OBJECT.pattern());
+  }
+
   private boolean makesCode() {
-    return !has(NO_OBJECT.pattern())
+    return !makesNoObject()
         && !has("-x ?.*-header")
         && inputs().anyMatch(each -> !FileKind.HEADER.has(Path.of(each)));
   }
@@ -74,7 +78,9 @@ record CompilerCall(Path compiler, Path directory, List<List<String>> arguments)
 
   /** The C and C++ files that it compiles, as it names them. */
   List<String> sources() {
-    return makesCode() ? inputs().filter(SOURCE.asMatchPredicate()).toList() : List.of();
+    return makesCode()
+        ? inputs().filter(each -> FileKind.SOURCE.has(Path.of(each))).toList()
+        : List.of();
   }
 
   Language language(String source) {

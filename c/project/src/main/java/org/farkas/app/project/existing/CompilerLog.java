@@ -27,6 +27,8 @@ public final class CompilerLog {
   /** Stands before a shell command whose objects need no optimisation. */
   public static final String QUICK = "FARKAS_QUICK_BUILD=1 ";
 
+  private static final FileTime LONG_AGO = FileTime.from(Instant.parse("2000-01-01T00:00:00Z"));
+
   private final Path calls;
   private final CompilerNames names;
 
@@ -54,8 +56,13 @@ public final class CompilerLog {
   public static void outdateObjects(Path copy) throws IOException {
     FileTime now = FileTime.from(Instant.now());
     for (Path file : ProjectFiles.below(copy, "")) {
-      if (FileKind.SOURCE.has(file) && !Files.isSymbolicLink(file)) {
+      if (Files.isSymbolicLink(file)) {
+        continue;
+      }
+      if (FileKind.SOURCE.has(file)) {
         Files.setLastModifiedTime(file, now);
+      } else if (file.toString().endsWith(".o")) {
+        Files.setLastModifiedTime(file, LONG_AGO); // its source may have any name
       }
     }
   }
@@ -86,7 +93,9 @@ public final class CompilerLog {
     }
     List<SourceFile> files = new ArrayList<>();
     for (CompilerCall call : all) {
-      for (String source : call.sources()) {
+      List<String> sources = new ArrayList<>(call.sources());
+      sources.addAll(CompiledInputs.besideSources(call, calls.resolveSibling("probe.log")));
+      for (String source : sources) {
         Path file = ProjectFiles.real(call.directory().resolve(source));
         String object =
             call.output().orElse(new File(source).getName().replaceFirst("[^.]*$", "o"));
@@ -96,7 +105,10 @@ public final class CompilerLog {
                 ? target(call)
                 : linked.getOrDefault(
                     resolved(call, object), new BuildTarget("", BuildTarget.Kind.LIBRARY));
-        files.add(RecordedFlags.ofCommand(call.words(), call.directory(), file, target));
+        files.add(
+            FileKind.SOURCE.has(Path.of(source))
+                ? RecordedFlags.ofCommand(call.words(), call.directory(), file, target)
+                : new SourceFile(file, call.directory(), List.of(), target));
       }
     }
     return files;

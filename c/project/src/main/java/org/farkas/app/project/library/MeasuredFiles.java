@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.farkas.app.project.existing.HeaderHosts;
+import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
 
 /** The decisions of the files that library suites have measured, and of their public headers. */
 @NullMarked
 public final class MeasuredFiles {
-  private final List<DecisionModel> all = new ArrayList<>();
+  private final List<MeasuredSource.Model> all = new ArrayList<>();
   private final Map<Path, DecisionModel> byFile = new HashMap<>();
 
   private final Map<Path, Long> headerMillis = new HashMap<>();
@@ -29,7 +30,7 @@ public final class MeasuredFiles {
     }
   }
 
-  public List<DecisionModel> all() {
+  public List<MeasuredSource.Model> all() {
     return all;
   }
 

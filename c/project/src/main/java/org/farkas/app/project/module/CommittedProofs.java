@@ -32,10 +32,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CommittedProofs {
   /** The largest limit for the checker in {@code check}. Only a hard proof gets that far. */
-  private static final long MOST_CHECK_MILLIS = 400_000;
+  private static final long MOST_CHECK_MILLIS = 96_000;
 
   /** The same in {@code generate}, which goes on to search for what is left. */
-  private static final long MOST_GENERATE_MILLIS = 100_000;
+  private static final long MOST_GENERATE_MILLIS = 24_000;
 
   private final OpenModule module;
   private final String function;

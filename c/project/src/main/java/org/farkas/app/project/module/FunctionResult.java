@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.project.function.Stage;
-import org.farkas.app.search.Strategies;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;

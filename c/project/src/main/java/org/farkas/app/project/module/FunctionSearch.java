@@ -14,7 +14,6 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.project.function.FunctionSteps;
 import org.farkas.app.project.function.Stage;
-import org.farkas.certificate.ProofHint;
 import org.farkas.app.search.AnyStateSearch;
 import org.farkas.app.search.ReplacementSearch;
 import org.farkas.app.search.Strategies;
@@ -22,6 +21,7 @@ import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.certificate.ProofHint;
 import org.farkas.criteria.Contradiction;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
@@ -467,7 +467,8 @@ final class FunctionSearch implements SearchPasses.Unit {
         () -> {
           Ledger ledger = scope.only(targets);
           StrategyResult found =
-              module.engine.proveForAnyState(name, AnyStateSearch.PROVERS, ledger, budget, module.progress(name));
+              module.engine.proveForAnyState(
+                  name, AnyStateSearch.PROVERS, ledger, budget, module.progress(name));
           adopt(
               PassMerge.of(
                   result,

@@ -1,9 +1,12 @@
 package org.farkas.app.project.scope;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
 import org.farkas.report.Untested;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
  *     call none of them; empty if they can
  * @param leftInstances by the key of a header's template, the keys of the instances that the module
  *     makes and does not test
+ * @param defined by its source file, the {@linkplain #key keys} of that file's functions; empty if
+ *     they are unknown
+ * @param included by their keys, the functions that it gets by including another module's source
  */
 @NullMarked
 public record ModuleScope(
@@ -27,9 +33,11 @@ public record ModuleScope(
     Map<String, Untested> unclaimed,
     List<Untested> untested,
     Map<String, String> requests,
-    Map<String, List<String>> leftInstances) {
+    Map<String, List<String>> leftInstances,
+    Map<String, List<String>> defined,
+    Map<String, Untested> included) {
   public ModuleScope(List<String> read, Map<String, Untested> unclaimed, List<Untested> untested) {
-    this(read, unclaimed, untested, Map.of(), Map.of());
+    this(read, unclaimed, untested, Map.of(), Map.of(), Map.of(), Map.of());
   }
 
   public static final String FILE_NAME = "scope.json";
@@ -42,7 +50,18 @@ public record ModuleScope(
     return "%s:%d:%d:%s".formatted(file, where.line(), where.column(), qualifiedName);
   }
 
+  /** That of a source file that compiles to no function. */
+  public static ModuleScope withoutFunctions(String file) {
+    return new ModuleScope(
+        List.of(file), Map.of(), List.of(), Map.of(), Map.of(), Map.of(file, List.of()), Map.of());
+  }
+
   public static Optional<ModuleScope> read(Path folder) {
-    return RecordJson.read(folder.resolve(FILE_NAME), ModuleScope.class);
+    JsonNode tree = RecordJson.tree(folder.resolve(FILE_NAME));
+    if (tree instanceof ObjectNode members) {
+      Stream.of("defined", "included")
+          .forEach(members::withObjectProperty); // older files lack them
+    }
+    return RecordJson.read(tree, ModuleScope.class);
   }
 }

@@ -11,12 +11,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
@@ -36,7 +33,6 @@ public final class CompilationDatabase {
   private final Path database;
   private final Function<String, Optional<BuildTarget>> targets;
   private final List<SourceFile> files = new ArrayList<>();
-  private final Set<Path> others = new HashSet<>();
   private final PrecompiledHeaders headers = new PrecompiledHeaders();
 
   /** One copy of each word: the commands of a build repeat most of them. */
@@ -50,21 +46,14 @@ public final class CompilationDatabase {
   }
 
   /**
-   * The compilations of C and C++ files.
+   * The compilations. Those of other files than C and C++ sources have no flags.
    *
    * @param targets gives the target for the path of an object file; empty skips the entry
-   * @param notes is told of files in other languages
    */
   public static List<SourceFile> read(
-      Path database, Function<String, Optional<BuildTarget>> targets, Consumer<String> notes) {
+      Path database, Function<String, Optional<BuildTarget>> targets) {
     CompilationDatabase read = new CompilationDatabase(database, targets);
     read.parse();
-    if (!read.others.isEmpty()) {
-      notes.accept(
-          "skipping %d files that are not C or C++"
-              .formatted(read.others.size())
-              .replace(" 1 files that are", " 1 file that is"));
-    }
     return List.copyOf(read.files);
   }
 
@@ -116,8 +105,9 @@ public final class CompilationDatabase {
                   ? flags
                   : new LazyFlags(() -> unity.flagsOf(source));
           files.add(new SourceFile(real, directory, own, target.get()));
-        } else {
-          others.add(real);
+        } else if (!FileKind.HEADER.has(real) || command.namesSourceLanguage()) {
+          // Tools for editors also list the headers, which the build does not compile.
+          files.add(new SourceFile(real, directory, List.of(), target.get()));
         }
       }
     } catch (InvalidPathException _) {

@@ -26,6 +26,7 @@ record CompileCommand(List<String> words, Path directory) {
           "(s|build)?ccache|buildcache|distcc|icecc|gomacc|rewrapper|env|time|nice|xcrun"
               + "|cmake|__run_co_compile|(ba|da)?sh|libtool|compile|python[\\d.]*");
 
+  private static final Pattern SOURCE_LANGUAGE = Pattern.compile(" -x ?c(\\+\\+)? ");
   private static final Pattern ASSIGNMENT = Pattern.compile("(?s)\\w+=.*");
   private static final Set<String> LAUNCHER_OPTIONS_WITH_VALUE = Set.of("-u", "-n", "-C", "--tag");
 
@@ -62,6 +63,11 @@ record CompileCommand(List<String> words, Path directory) {
   /** The file of its compiler, if Farkas may run it. */
   Optional<Path> compilerFile() {
     return compiler(compilerIndex()).asked();
+  }
+
+  /** Whether {@code -x} makes it compile its file as a C or C++ source, whatever the name is. */
+  boolean namesSourceLanguage() {
+    return SOURCE_LANGUAGE.matcher(String.join(" ", words)).find() && output().isPresent();
   }
 
   /** The file that {@code -o} names. */

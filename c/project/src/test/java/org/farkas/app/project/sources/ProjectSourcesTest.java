@@ -40,7 +40,7 @@ class ProjectSourcesTest {
     Path database = Files.isDirectory(given) ? given.resolve(CompilationDatabase.FILE_NAME) : given;
     return ProjectSources.of(
         given,
-        CompilationDatabase.read(database, _ -> Optional.of(BuildTarget.UNKNOWN), notes::add),
+        CompilationDatabase.read(database, _ -> Optional.of(BuildTarget.UNKNOWN)),
         new FileFilter(List.of(), List.of(excludes)),
         notes::add);
   }

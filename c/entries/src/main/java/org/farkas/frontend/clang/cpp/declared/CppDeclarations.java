@@ -34,6 +34,7 @@ import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getTypedefDeclUnderlyingType;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
+import static org.bytedeco.llvm.global.clang.clang_isStatement;
 
 import java.lang.foreign.Linker;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.source.cpp.CppOptions;
 import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
@@ -65,6 +67,7 @@ public final class CppDeclarations {
   private static final int LONGEST_NAME = 80;
 
   private final List<AstNode> definitions = new ArrayList<>();
+  private final List<AstNode> coroutines = new ArrayList<>();
   private final List<AstNode> variables = new ArrayList<>();
   private final List<AstNode> initialised = new ArrayList<>();
   private final List<AstNode> classes = new ArrayList<>();
@@ -95,6 +98,12 @@ public final class CppDeclarations {
       classes.addAll(found.polymorphicClasses());
       instances = Optional.of(found);
     }
+  }
+
+  /** Has a finder note the code that stands outside the bodies of the {@link #definitions}. */
+  public void noteOtherCode(DecisionFinder finder) {
+    initialised.forEach(each -> finder.skipLambdas(CppNames.qualified(each.cursor()), each));
+    coroutines.forEach(each -> finder.skipCoroutine(CppNames.qualified(each.cursor()), each));
   }
 
   public Optional<TemplateInstances> instances() {
@@ -150,6 +159,9 @@ public final class CppDeclarations {
                 each -> each.kind() == CXCursor_CompoundStmt || each.kind() == CXCursor_CXXTryStmt);
     if (body && clang_CXXMethod_isDefaulted(node.cursor()) == 0) {
       definitions.add(node);
+    } else if (!body
+        && node.children().stream().anyMatch(it -> clang_isStatement(it.kind()) != 0)) {
+      coroutines.add(node);
     } else if (lacksBody(node)
         && (!isPure(node) || node.kind() == CXCursor_Destructor)
         && !templated(node)) {
