@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
@@ -47,12 +48,23 @@ final class OrderConflicts {
       this(new HashSet<>(), new HashSet<>());
     }
 
+    void add(Accesses other) {
+      used.addAll(other.used);
+      written.addAll(other.written);
+    }
+
     boolean changes(Accesses other) {
       return !Collections.disjoint(written, other.used);
     }
   }
 
   private final Map<String, Accesses> ofFunctions = new HashMap<>();
+
+  // Without these, a long chain of operators would take quadratic time. Released nodes drop out.
+  private final Map<AstNode, Boolean> calling = new WeakHashMap<>();
+  private final Map<AstNode, Accesses> ofExpressions = new WeakHashMap<>();
+  private final Map<AstNode, Set<String>> passedByAddress = new WeakHashMap<>();
+
   private final boolean cpp;
 
   OrderConflicts(boolean cpp) {
@@ -61,9 +73,9 @@ final class OrderConflicts {
 
   boolean isAt(AstNode node) {
     List<AstNode> operands = unorderedOperands(node);
-    long calling = operands.stream().filter(OrderConflicts::calls).count();
+    long callers = operands.stream().filter(this::calls).count();
     // Both compilers run the calls of an operator's operands from left to right.
-    if (operands.size() < 2 || calling == 0 || (calling > 1 && node.kind() != CXCursor_CallExpr)) {
+    if (operands.size() < 2 || callers == 0 || (callers > 1 && node.kind() != CXCursor_CallExpr)) {
       return false;
     }
     List<Accesses> all = operands.stream().map(this::ofOperand).toList();
@@ -98,39 +110,63 @@ final class OrderConflicts {
     return unordered ? node.children() : List.of();
   }
 
-  private static boolean calls(AstNode operand) {
-    return Syntax.holds(operand, each -> each.kind() == CXCursor_CallExpr);
+  private boolean calls(AstNode node) {
+    Boolean known = calling.get(node);
+    if (known == null) {
+      known = node.kind() == CXCursor_CallExpr || node.children().stream().anyMatch(this::calls);
+      calling.put(node, known);
+    }
+    return known;
   }
 
+  /** Of the target of an assignment, only the operands that locate it are evaluated. */
   private Accesses ofOperand(AstNode operand) {
+    if (!operand.parent().binary(CXBinaryOperator_Assign) || operand.index() > 0) {
+      return ofExpression(operand);
+    }
     Accesses found = new Accesses();
-    boolean assigned = operand.parent().binary(CXBinaryOperator_Assign) && operand.index() == 0;
-    (assigned ? Expressions.withoutParentheses(operand).children() : List.of(operand))
-        .forEach(each -> collect(each, found, false));
+    Expressions.withoutParentheses(operand).children().forEach(it -> found.add(ofExpression(it)));
     return found;
   }
 
-  private void collect(AstNode node, Accesses found, boolean inCallee) {
-    if (node.kind() == CXCursor_UnaryExpr || node.kind() == CXCursor_LambdaExpr) {
-      return; // neither sizeof nor a lambda runs its code here
-    }
-    if (isRead(node)) {
-      object(node).ifPresent(found.used()::add);
-      if (!inCallee && Syntax.namesVariable(node) && isPassedByAddress(node)) {
+  private Accesses ofExpression(AstNode node) {
+    Accesses found = ofExpressions.get(node);
+    if (found == null) {
+      found = new Accesses();
+      addOwn(node, found);
+      if (Syntax.namesVariable(node) && isRead(node) && isPassedByAddress(node)) {
         found.used().add(pointee(node));
       }
+      evaluated(node).stream().map(this::ofExpression).forEach(found::add);
+      ofExpressions.put(node, found);
     }
-    if (inCallee && Syntax.writes(node)) {
+    return found;
+  }
+
+  private void addBody(AstNode node, Accesses found) {
+    addOwn(node, found);
+    if (Syntax.writes(node)) {
       Optional<String> target = object(Expressions.withoutParentheses(node.child(0)));
       target.ifPresent(found.used()::add);
       target.ifPresent(found.written()::add);
     }
-    if (node.kind() == CXCursor_CallExpr) {
-      Accesses callee = ofCallee(node);
-      found.used().addAll(callee.used());
-      found.written().addAll(callee.written());
+    evaluated(node).forEach(each -> addBody(each, found));
+  }
+
+  private void addOwn(AstNode node, Accesses found) {
+    if (isRead(node)) {
+      object(node).ifPresent(found.used()::add);
     }
-    node.children().forEach(each -> collect(each, found, inCallee));
+    if (node.kind() == CXCursor_CallExpr) {
+      found.add(ofCallee(node));
+    }
+  }
+
+  /** Neither {@code sizeof} nor a lambda runs its code where it stands. */
+  private static List<AstNode> evaluated(AstNode node) {
+    return node.kind() == CXCursor_UnaryExpr || node.kind() == CXCursor_LambdaExpr
+        ? List.of()
+        : node.children();
   }
 
   /** Whether the value of an lvalue is taken, and not only its address or a member. */
@@ -141,18 +177,28 @@ final class OrderConflicts {
   }
 
   /** Whether the full expression around a local also takes its address, or binds a reference. */
-  private static boolean isPassedByAddress(AstNode local) {
+  private boolean isPassedByAddress(AstNode local) {
     AstNode whole = local;
     while (whole.parent() != null && clang_isExpression(whole.parent().kind()) != 0) {
       whole = whole.parent();
     }
-    return Syntax.holds(
-        whole,
-        each ->
-            Syntax.namesVariable(each)
-                && each.spelling().equals(local.spelling())
-                && (each.parent().unary(CXUnaryOperator_AddrOf)
-                    || each.parent().kind() == CXCursor_CallExpr));
+    return passedByAddress
+        .computeIfAbsent(whole, OrderConflicts::addresses)
+        .contains(local.spelling());
+  }
+
+  private static Set<String> addresses(AstNode expression) {
+    Set<String> names = new HashSet<>();
+    Syntax.forEach(
+        expression,
+        each -> {
+          if (Syntax.namesVariable(each)
+              && (each.parent().unary(CXUnaryOperator_AddrOf)
+                  || each.parent().kind() == CXCursor_CallExpr)) {
+            names.add(each.spelling());
+          }
+        });
+    return names;
   }
 
   private Accesses ofCallee(AstNode call) {
@@ -167,7 +213,7 @@ final class OrderConflicts {
       ofFunctions.put(key, found); // a recursive call sees what is known so far
       new AstNode(call.unit(), call.referenced(), null, 0)
           .definition()
-          .ifPresent(body -> body.children().forEach(each -> collect(each, found, true)));
+          .ifPresent(body -> body.children().forEach(each -> addBody(each, found)));
       known = found;
     }
     return known;

@@ -77,14 +77,19 @@ public final class CompilerSpecifics {
     if (!MAY_MATTER.matcher(text).find()) {
       return all.found;
     }
+    boolean tracksMain = text.contains("main") && FUNCTION_NAME.matcher(text).find();
     Matcher marker = LineMarkers.PATTERN.matcher(text);
     for (boolean more = marker.find(); more; ) {
       SourceSpan start = new SourceSpan(LineMarkers.fileName(marker), LineMarkers.line(marker), 0);
       boolean ofUser = !LineMarkers.isSystem(marker) && !start.file().startsWith("<");
       int from = Math.min(marker.end() + 1, text.length());
       more = marker.find();
-      if (ofUser) {
-        all.scan(text.substring(from, more ? marker.start() : text.length()), start);
+      String lines = ofUser ? text.substring(from, more ? marker.start() : text.length()) : "";
+      if (tracksMain
+          || all.options.isPresent()
+          || all.layout.isPresent()
+          || MAY_MATTER.matcher(lines).find()) {
+        all.scan(lines, start);
       }
     }
     return all.found;
@@ -202,9 +207,8 @@ public final class CompilerSpecifics {
             tokens.subList(at, Math.min(last + 1, end)).stream()
                 .map(Token::text)
                 .collect(Collectors.joining());
-        if (name.equals("optimize") || name.startsWith("target")
-            ? OPTION.matcher(text).find()
-            : isIgnoredAttribute.test(name)) {
+        boolean setsOptions = name.equals("optimize") || name.startsWith("target");
+        if (setsOptions ? OPTION.matcher(text).find() : isIgnoredAttribute.test(name)) {
           return Optional.of("the attribute `" + text + "`");
         }
         at = last;

@@ -216,7 +216,7 @@ final class FunctionStore {
     new BuildCheck(module.engine.checkable(function, options.shapes(), options.precondition()))
         .doubt()
         .filter(_ -> module.engine.source().dataModel().proofObstacle().isEmpty())
-        .ifPresent(_ -> settings.add("the build may differ"));
+        .ifPresent(settings::add);
     List<UnitCode> units =
         Stream.concat(Stream.of(function), options.precondition().stream())
             .map(each -> module.engine.unit(each, options.shapes()))
