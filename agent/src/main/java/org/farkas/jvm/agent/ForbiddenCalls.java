@@ -34,9 +34,21 @@ public final class ForbiddenCalls {
           "java/util/Scanner\\.<init>\\(Ljava/(io/File|nio/file/Path);.*",
           "java/nio/file/(Files|spi/FileSystemProvider)\\..*");
 
+  /**
+   * Where the sandbox reports nothing, it also sees all that these classes do beyond naming a file.
+   */
+  private static final Pattern UNOBSERVED =
+      any(
+          "java/io/File\\.(?!<init>|get|to).*",
+          "java/(io/(File\\w+|RandomAccessFile|Print\\w+)|util/Formatter)" + FILE_NAME,
+          "java/nio/channels/\\w*FileChannel\\.open.*");
+
   private ForbiddenCalls() {}
 
-  static boolean readsFiles(String owner, String name, String descriptor) {
+  static boolean usesFiles(String owner, String name, String descriptor) {
+    if (!Effects.areObserved() && UNOBSERVED.matcher(owner + "." + name + descriptor).matches()) {
+      return true;
+    }
     return (owner.contains("File") || owner.equals("java/util/Scanner"))
         && READS.matcher(owner + "." + name + descriptor).matches();
   }

@@ -237,7 +237,7 @@ final class GuardInstrumenter extends MethodVisitor {
         operands.addFirst(Type.getObjectType(opcode == Opcodes.INVOKESPECIAL ? className : owner));
       }
       refuse(owner, name, descriptor);
-      if (ForbiddenCalls.readsFiles(owner, name, descriptor) && !operands.isEmpty()) {
+      if (ForbiddenCalls.usesFiles(owner, name, descriptor) && !operands.isEmpty()) {
         checkFiles(name, operands);
       }
       Futures.pendingAfter(owner, name)

@@ -13,6 +13,8 @@ public enum LimitedHost {
   NO_LANDLOCK("444 /* landlock_create_ruleset */", "BPF_JGE | BPF_K, 0", "ENOSYS"),
   /** It rejects a rule set that is large enough to have the scopes of Landlock 6. */
   NO_SCOPES("444 /* landlock_create_ruleset */", "BPF_JGE | BPF_K, 24", "EINVAL"),
+  /** Another program, such as the runtime of a container, already listens to its filters. */
+  NO_NOTIFICATIONS("__NR_seccomp", "BPF_JSET | BPF_K, 8 /* new listener */", "EBUSY"),
   /** It reports success for a filter, and does not install it. */
   IGNORED_FILTERS("__NR_seccomp", "BPF_JGE | BPF_K, 0", "0");
 

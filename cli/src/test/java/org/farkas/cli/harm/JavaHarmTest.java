@@ -9,12 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.farkas.base.ProjectFiles;
 import org.farkas.cli.CommandLineFixture;
-import org.farkas.cli.fixtures.JavaFixture;
 import org.farkas.jvm.run.ToolJars;
 import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
@@ -92,13 +91,13 @@ class JavaHarmTest extends CommandLineFixture {
     softly.assertThat(takeChanged()).as("changed by generate --install").isEmpty();
     softly.assertThat(code).as(said()).isEqualTo(1);
     softly
-        .assertThat(String.join("\n", javaFiles(project.resolve("src/test/java")).values()))
+        .assertThat(installedTests())
         .contains(library.harmlessCalls.stream().map(it -> "assertEquals(7, " + it).toList());
     softly
         .assertThat(said().replaceAll("\\s+", " "))
         .contains("needs the static initialiser of harm.Starter, and that writes a file");
 
-    runDeliveredTests();
+    softly.assertThatCode(this::runDeliveredTests).doesNotThrowAnyException();
     softly.assertThat(takeChanged()).as("changed by the delivered tests").isEmpty();
     softly.assertAll();
   }
@@ -126,15 +125,24 @@ class JavaHarmTest extends CommandLineFixture {
 
   /** Runs all that the output folder has, also the suites that are not installed. */
   private void runDeliveredTests() throws Exception {
-    Map<String, String> sources = new TreeMap<>(library.sources);
-    sources.putAll(javaFiles(results()));
-    List<Path> classPath = new ArrayList<>(ToolJars.engine());
-    classPath.add(project.resolve("src/main/resources"));
-    classPath.add(JavaFixture.compiled(folder, 17, sources));
+    Path classes = Files.createDirectory(folder.resolve("classes"));
+    String classPath =
+        Stream.concat(
+                ToolJars.engine().stream(),
+                Stream.of(classes, project.resolve("src/main/resources")))
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator));
+    run(
+        Stream.concat(
+                Stream.of(JDK.resolve("bin/javac"), "-proc:none", "-cp", classPath, "-d", classes),
+                Stream.of(project.resolve("src/main/java"), results())
+                    .flatMap(it -> ProjectFiles.below(it, ".java").stream()))
+            .map(Object::toString)
+            .toArray(String[]::new));
     run(
         JDK.resolve("bin/java").toString(),
         "-cp",
-        classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+        classPath,
         write(folder.resolve("Launch.java"), LAUNCHER).toString());
   }
 
@@ -149,12 +157,12 @@ class JavaHarmTest extends CommandLineFixture {
     return changed;
   }
 
-  private static Map<String, String> javaFiles(Path root) throws IOException {
-    Map<String, String> texts = new TreeMap<>();
-    for (Path each : ProjectFiles.below(root, ".java")) {
-      texts.put("harm/" + each.getFileName(), Files.readString(each));
+  private String installedTests() throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (Path each : ProjectFiles.below(project.resolve("src/test/java"), ".java")) {
+      text.append(Files.readString(each));
     }
-    return texts;
+    return text.toString();
   }
 
   private static Path write(Path file, String text) throws IOException {

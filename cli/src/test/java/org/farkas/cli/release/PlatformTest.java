@@ -106,6 +106,26 @@ class PlatformTest extends CommandLineFixture {
     assertThat(outcome.output()).doesNotContain("Landlock");
   }
 
+  @Test
+  @InTier(Tier.ALL)
+  void withoutNotificationsJavaNeedsConsentAndStillAvoidsPlainDeletions() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("Draft.java"),
+            "public class Draft { public static boolean end(boolean all) { return all && new"
+                + " java.io.File(\"draft\").delete(); } }");
+    NativeBuild.Outcome refused = generateOn(LimitedHost.NO_NOTIFICATIONS, file);
+    assertThat(refused.output()).contains("container-missing", "lacks seccomp notifications");
+
+    NativeBuild.Outcome outcome =
+        generateOn(LimitedHost.NO_NOTIFICATIONS, file, "--allow-uncontained", "--budget=1s");
+    assertThat(outcome.output()).contains("runs without seccomp notifications");
+    assertThat(results().resolve("Draft/tests/DraftTest.java"))
+        .content()
+        .contains("Draft.end(false)")
+        .doesNotContain("Draft.end(true)");
+  }
+
   private NativeBuild.Outcome generateOn(LimitedHost host, Path file, String... options)
       throws IOException {
     List<String> arguments =

@@ -253,7 +253,8 @@ public final class Launcher {
           "container-missing",
           "this system cannot sandbox the code under test: it lacks "
               + String.join(" and ", missingProtection),
-          "use Linux 5.13 or newer with Landlock, or pass --allow-uncontained");
+          "use Linux 5.13 or newer with Landlock, outside a container that takes the seccomp"
+              + " notifications for itself, or pass --allow-uncontained");
     }
   }
 

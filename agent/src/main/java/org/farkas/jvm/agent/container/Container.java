@@ -105,7 +105,8 @@ public final class Container {
         connected
             ? call(SECCOMP, SET_FILTER, ALL_THREADS | NEW_LISTENER | NO_THREAD_ID, observing)
             : -1;
-    if (listener >= 0) {
+    // A kernel that ignores filters answers with 0, which is the standard input.
+    if (listener > 0) {
       link.send((int) listener);
       Kernel.close(listener);
     } else {

@@ -6,6 +6,24 @@ import org.junit.jupiter.api.Test;
 
 class PomTest {
   @Test
+  void theOptionsThatTrialsLackAreKnownWithoutTheirValues() {
+    Pom pom =
+        Pom.parse(
+            """
+            <project><build><plugins><plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <argLine>@{argLine} -Xmx1g -Dmode=test -javaagent:/home/a.jar --add-opens java.base/java.io=ALL-UNNAMED -XX:+UseZGC</argLine>
+                <enableAssertions>false</enableAssertions>
+              </configuration>
+            </plugin></plugins></build></project>
+            """);
+
+    assertThat(MavenSettings.of(pom.children().getFirst()).otherOptions())
+        .containsExactly("-javaagent", "--add-opens", "-XX:+UseZGC", "-da");
+  }
+
+  @Test
   void aPropertyWithAnInvalidNameCostsOnlyItself() {
     Pom effective =
         Pom.parse(
