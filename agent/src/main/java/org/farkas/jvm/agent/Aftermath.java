@@ -155,13 +155,16 @@ final class Aftermath {
     }
   }
 
-  /** Waits for the virtual threads. The runner has waited for the others. */
+  /**
+   * Waits for the virtual threads and the schedulers of delayed tasks. The runner has waited for
+   * the others.
+   */
   @SuppressWarnings("ThreadPriorityCheck") // the watchdog would take sleeping for the subject's
   private static List<Thread> settled(List<Thread> threads) {
     for (Thread each : threads) {
-      while (each.isVirtual()
-          && each.getState() == Thread.State.RUNNABLE
-          && Guards.stopped() == null) {
+      while (Guards.stopped() == null
+          && (PendingWork.isCountingDelayedTasks(each)
+              || (each.isVirtual() && each.getState() == Thread.State.RUNNABLE))) {
         Thread.yield();
       }
     }

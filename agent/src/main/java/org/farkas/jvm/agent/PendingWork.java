@@ -42,6 +42,20 @@ record PendingWork(Object key, Runnable action) {
   private static final Field POOL =
       JdkInternals.accessible("java.util.concurrent.ThreadPoolExecutor$Worker", "this$0");
 
+  private static final Field NEW_DELAYED_TASKS =
+      JdkInternals.accessible("java.util.concurrent.DelayScheduler", "pending");
+
+  /** Whether a thread schedules the delayed tasks of a pool, and has not yet counted them all. */
+  static boolean isCountingDelayedTasks(Thread thread) {
+    try {
+      return NEW_DELAYED_TASKS.getDeclaringClass().isInstance(thread)
+          && thread.isAlive()
+          && (NEW_DELAYED_TASKS.get(thread) != null || thread.getState() == Thread.State.RUNNABLE);
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("a field of the JDK is not accessible", e);
+    }
+  }
+
   /** All threads, also virtual ones. */
   static Stream<Thread> threads() {
     return threadsIn(ROOT_CONTAINER);

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.agent.Variation;
 import org.farkas.jvm.oracle.Accidents;
 import org.farkas.jvm.oracle.AssertedCalls;
@@ -93,7 +94,7 @@ final class RegressionOracle {
       return found;
     }
     Observation.Runs runs =
-        (sequence, regular) -> jvm.run(new Messages.Run(sequence.calls(), fuel, regular));
+        (sequence, regular) -> undisturbed(new Messages.Run(sequence.calls(), fuel, regular), jvm);
     // A null argument would lower the rank of a finding.
     TestCase test =
         found.fault() || keepsInputs
@@ -116,6 +117,12 @@ final class RegressionOracle {
       checks.add(new Check(last, message, Check.Moment.MESSAGE, false));
     }
     return observed.with(observed.sequence(), checks);
+  }
+
+  /** A thread that an earlier run has left may stop a run, which would cost the test its checks. */
+  private static Messages.Result undisturbed(Messages.Run request, ChildJvm jvm) {
+    Messages.Result first = jvm.run(request);
+    return first.detail().equals(StopReasons.THREAD) ? jvm.run(request) : first;
   }
 
   /**
