@@ -90,6 +90,7 @@ final class LayerRules {
           "emit.values",
           "emit.stubs",
           "emit.body",
+          "emit.confine",
           "report.coverage");
 
   /**
