@@ -14,6 +14,7 @@ import org.farkas.criteria.TargetTree;
 import org.farkas.report.BoardTrace;
 import org.farkas.report.coverage.BoardResult;
 import org.farkas.report.coverage.BoardVerdict;
+import org.farkas.report.coverage.CoverageAssumptions;
 import org.farkas.report.coverage.Fault;
 import org.farkas.report.coverage.LineExplanation;
 import org.farkas.report.coverage.Printable;
@@ -45,7 +46,7 @@ public final class LineText {
     line.sites().forEach(text::site);
     line.findings().forEach(text::finding);
     line.boards().forEach(board -> text.board(board, line));
-    text.tests();
+    text.tests(CoverageAssumptions.of(List.of(line.file())));
     return text.out.toString().stripLeading();
   }
 
@@ -149,7 +150,7 @@ public final class LineText {
         + (tests.more() > 0 ? " and " + tests.more() + " more" : "");
   }
 
-  private void tests() {
+  private void tests(List<String> assumptions) {
     if (!named.isEmpty()) {
       heading("tests");
     }
@@ -177,7 +178,7 @@ public final class LineText {
     }
     if (!named.isEmpty()) {
       line("");
-      paragraph("Assumes: " + Phrases.ASSUMED_BY_COVERAGE, "  ");
+      assumptions.forEach(each -> paragraph("Assumes: " + each, "  "));
     }
   }
 

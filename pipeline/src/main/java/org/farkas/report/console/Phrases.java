@@ -7,10 +7,6 @@ import org.farkas.model.Assumption;
 
 /** Words that several parts of a summary use. */
 public final class Phrases {
-  /** What a covered target says of the whole program only if it is true. */
-  public static final String ASSUMED_BY_COVERAGE =
-      "the program can produce the inputs, the state and the results of stubs that a test sets up";
-
   private Phrases() {}
 
   static String joined(String claim, List<Assumption> assumptions) {

@@ -49,6 +49,11 @@ public record Coverage(
     }
   }
 
+  /** What its covered targets assume. */
+  public List<String> assumptions() {
+    return CoverageAssumptions.of(files);
+  }
+
   public Stream<TargetResult> targets() {
     return files.stream().flatMap(FileCoverage::targets);
   }

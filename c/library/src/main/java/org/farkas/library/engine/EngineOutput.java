@@ -294,7 +294,7 @@ final class EngineOutput {
           case SAME -> names.getOrDefault((int) value, "");
           case ITEM -> Long.toString(value);
           case CHECKSUM, DEVICE -> "0x%08x".formatted(value);
-          case NULL, NOT_NULL, TEXT, BYTES, CALLS, THROWS, PRINTS ->
+          case NULL, NOT_NULL, TEXT, BYTES, CALLS, THROWS, PRINTS, IGNORED ->
               LibraryTest.contents(new ScenarioValue.Bytes(check.path(7).asText(), 0));
         };
     if (kind(check) == LibraryTest.Kind.THROWS) {

@@ -34,10 +34,21 @@ public final class CompilerSpecifics {
   private static final Pattern OPTION = Pattern.compile(MEANINGFUL_OPTION);
   private static final Pattern LAYOUT = Pattern.compile("# pragma " + LAYOUT_PRAGMA + ".*");
 
+  /** What {@code __DATE__} and {@code __TIMESTAMP__} expand to. */
+  private static final Pattern DATE =
+      Pattern.compile(
+          "\"[A-Z][a-z]{2} ([A-Z][a-z]{2} )?[ \\d]\\d (\\d\\d:\\d\\d:\\d\\d )?\\d{4}\"");
+
+  /** What {@code __TIME__} expands to. */
+  private static final Pattern TIME = Pattern.compile("\"\\d\\d:\\d\\d:\\d\\d\"");
+
   /** A text without any of these needs no tokens. */
   private static final Pattern MAY_MATTER =
       Pattern.compile(
-          "__attribute|\\[\\[|pragma|constant_p|object_size|_Generic|compatible_p|__func|FUNCTION");
+          "__attribute|\\[\\[|pragma|constant_p|object_size|_Generic|compatible_p|__func|FUNCTION|"
+              + DATE.pattern()
+              + "|"
+              + TIME.pattern());
 
   private static final Pattern FUNCTION_NAME = Pattern.compile("__(func|(PRETTY_)?FUNCTION)__");
 
@@ -156,6 +167,11 @@ public final class CompilerSpecifics {
   /** How a message names the construct that starts at a token. */
   private Optional<String> construct(List<Token> tokens, int at) {
     String word = textAt(tokens, at);
+    if (word.startsWith("\"")) {
+      boolean varies =
+          DATE.matcher(word).matches() || (TIME.matcher(word).matches() && isInspected(tokens, at));
+      return Optional.of("the date of the build").filter(_ -> varies);
+    }
     boolean matters =
         switch (word) {
           case "__builtin_constant_p" ->
@@ -177,7 +193,10 @@ public final class CompilerSpecifics {
     return opensAttributes ? attribute(tokens, at) : Optional.empty();
   }
 
-  /** Whether a function's name is more than an argument that some function prints or stores. */
+  /**
+   * Whether a text, such as a function's name, is more than an argument that some function prints
+   * or stores.
+   */
   private static boolean isInspected(List<Token> tokens, int at) {
     if (textAt(tokens, at + 1).equals("[") || textAt(tokens, at - 1).matches("[*=]|sizeof")) {
       return true;
