@@ -74,7 +74,7 @@ class ApplicationCodeTest extends SuiteFixture {
             boolean alone = last == null || !last.isAlive();
             last = new Thread(() -> {
               while (true) {
-                try { Thread.sleep(60_000); } catch (InterruptedException e) { continue; }
+                try { Thread.currentThread().join(); } catch (InterruptedException e) { continue; }
               }
             });
             last.setDaemon(true);

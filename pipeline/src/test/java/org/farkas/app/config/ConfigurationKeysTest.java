@@ -16,6 +16,7 @@ class ConfigurationKeysTest {
         .containsExactlyInAnyOrder(
             "accept-only",
             "polish",
+            "forget",
             "config",
             "function",
             "all",

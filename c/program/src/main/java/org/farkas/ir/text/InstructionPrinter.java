@@ -51,7 +51,8 @@ final class InstructionPrinter {
               + " align "
               + i.alignBytes()
               + (i.variable().isEmpty() ? "" : " variable " + quoted(i.variable()))
-              + (i.inLoop() ? " loop" : "");
+              + (i.inLoop() ? " loop" : "")
+              + (i.firstMember().isEmpty() ? "" : " member " + quoted(i.firstMember()));
       case Instruction.Load i ->
           "load " + value(i.address()) + access(i.alignBytes(), i.isVolatile());
       case Instruction.Store i ->

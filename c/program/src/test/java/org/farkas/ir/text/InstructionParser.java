@@ -156,8 +156,10 @@ final class InstructionParser {
     long elementBytes = line.longNumber();
     int alignBytes = align(line);
     String variable = line.accept("variable") ? line.quoted() : "";
+    boolean inLoop = line.accept("loop");
+    String member = line.accept("member") ? line.quoted() : "";
     return new Instruction.Allocate(
-        result, count, elementBytes, alignBytes, variable, line.accept("loop"), line.place());
+        result, count, elementBytes, alignBytes, variable, inLoop, member, line.place());
   }
 
   private Instruction pointerAdd(Value.Register result, Line line) {
