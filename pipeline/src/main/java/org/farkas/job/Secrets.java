@@ -30,6 +30,18 @@ public final class Secrets {
     replacements.sort(Comparator.comparingInt(each -> -each.getKey().length()));
   }
 
+  /**
+   * Hides the value of every variable, for the text of a program that may have read any of them.
+   */
+  public static Secrets ofAll(Map<String, String> environment) {
+    Secrets secrets = new Secrets(List.of(), Map.of());
+    environment.values().stream()
+        .filter(each -> each.length() >= MIN_DISTINCT_LENGTH)
+        .sorted(Comparator.comparingInt(String::length).reversed())
+        .forEach(each -> secrets.add("", each));
+    return secrets;
+  }
+
   private void addSetting(String setting) {
     int start = setting.indexOf('=') + 1;
     add(setting.substring(0, start), setting.substring(start));

@@ -16,6 +16,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param failures files without a result
  * @param untested all code in scope that was not tested, including those files
+ * @param refused the part of that code whose targets are open in a module, as unsupported
  * @param excused the user's reasons for leaving such code untested
  * @param justified by the key of a target, the user's reason for leaving it uncovered
  * @param justifications all that apply to something
@@ -29,6 +30,7 @@ public record ProjectReport(
     List<ModuleReport> modules,
     List<Failure> failures,
     List<Untested> untested,
+    Set<Untested> refused,
     Map<Untested, AppliedJustification> excused,
     Map<String, AppliedJustification> justified,
     List<AppliedJustification> justifications,
@@ -154,12 +156,15 @@ public record ProjectReport(
     return obstacle().isEmpty() && reached(requirement).compareTo(requirement.percent()) >= 0;
   }
 
-  /** Why the run meets no requirement, whatever share it has reached. */
+  /**
+   * Why the run meets no requirement, whatever share it has reached. A refused function only lowers
+   * the share, because a check has no search that would tell it from other open targets.
+   */
   public Optional<String> obstacle() {
     if (interrupted) {
       return Optional.of("the run was interrupted");
     }
-    if (!missing().isEmpty()) {
+    if (!refused.containsAll(missing())) {
       return Optional.of("some code is not tested");
     }
     return hasTargets() ? Optional.empty() : Optional.of("the run has no targets");

@@ -182,8 +182,9 @@ class UntestedCodeTest extends ProjectFixture {
         "b.cpp",
         "#include \"size.hpp\"\nint both() { return Size<int>::of() + Size<int *>::of(); }\n");
 
-    assertThat(run("--framework", "plain", "--require", "mcdc=50")).as(said()).isEqualTo(1);
+    assertThat(run("--framework", "plain", "--require", "mcdc=50")).as(said()).isZero();
 
+    assertThat(said()).contains("reached 83.33 %: met");
     assertThat(untested("function")).containsExactly("sum");
     assertThat(project().at("/targets/total").asInt()).isEqualTo(6);
     assertThat(project().at("/targets/covered").asInt()).isEqualTo(5);

@@ -15,9 +15,11 @@ import org.farkas.app.jvm.install.BuildTrial;
 import org.farkas.app.jvm.install.SuiteFormatter;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.base.Budget;
+import org.farkas.job.Secrets;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.report.coverage.Printable;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes suites into a project, and keeps those that its build has run and passed. */
@@ -28,6 +30,9 @@ final class InstallTransaction {
 
   /** A suite that fails once more is taken back, so that the builds are left for the others. */
   private static final int MAX_REPAIRS = 3;
+
+  /** How many failures of one suite are shown after a build. */
+  private static final int MAX_MESSAGES = 5;
 
   private static final String FAILS = "fails in your build";
 
@@ -102,20 +107,21 @@ final class InstallTransaction {
     List<StagedSuite> notRun = new ArrayList<>();
     boolean failed = false;
     for (StagedSuite each : suites) {
-      Optional<Set<String>> failures = trial.failures(each.folder, each.className);
+      Optional<Map<String, String>> failures = trial.failures(each.folder, each.className);
       if (failures.isEmpty()) {
         notRun.add(each);
         continue;
       }
       // The run has reported the changes that the user has not accepted.
       Set<String> tests =
-          failures.get().stream()
+          failures.get().keySet().stream()
               .filter(
                   test ->
                       each.owner.changes().stream().noneMatch(it -> it.test().endsWith("." + test)))
               .collect(Collectors.toSet());
       if (!tests.isEmpty()) {
         failed = true;
+        show(each, tests, failures.get());
         withdraw(each, tests, suites);
       }
     }
@@ -128,6 +134,21 @@ final class InstallTransaction {
       passed = suites.size() - notRun.size();
     }
     return !failed;
+  }
+
+  /** The messages come from outside the sandbox, so they are shown, but are part of no result. */
+  private void show(StagedSuite suite, Set<String> tests, Map<String, String> messages) {
+    Secrets secrets = Secrets.ofAll(System.getenv());
+    for (String test : tests.stream().sorted().limit(MAX_MESSAGES).toList()) {
+      user.note(
+          Printable.line(
+              "%s: %s %s: %.300s"
+                  .formatted(
+                      suite.className,
+                      test.isEmpty() ? "its suite" : test,
+                      FAILS,
+                      secrets.hiddenIn(messages.getOrDefault(test, "")))));
+    }
   }
 
   /** A new test goes alone. Any new test of its module may be why an older one fails. */

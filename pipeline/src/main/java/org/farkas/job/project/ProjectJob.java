@@ -114,6 +114,7 @@ public final class ProjectJob {
             modules,
             List.copyOf(failures),
             scope.untested(),
+            scope.refused(),
             scope.excused(),
             scope.justified(),
             scope.applied(),

@@ -3,9 +3,11 @@ package org.farkas.job.project;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
@@ -20,6 +22,7 @@ final class ProjectScope {
   private final List<Justification> unused = new ArrayList<>();
   private final List<AppliedJustification> applied = new ArrayList<>();
   private final List<Untested> untested;
+  private final Set<Untested> refused = new HashSet<>();
   private final Map<String, AppliedJustification> justified = new HashMap<>();
   private final Map<Untested, AppliedJustification> excused = new HashMap<>();
 
@@ -106,6 +109,7 @@ final class ProjectScope {
       Untested code =
           Untested.inModule(function.file(), first.where().line(), function.name(), first.detail());
       all.add(code);
+      refused.add(code);
       if (own.stream().allMatch(gap -> justified.containsKey(gap.key()))) {
         excused.put(code, Objects.requireNonNull(justified.get(first.key())));
       }
@@ -115,6 +119,11 @@ final class ProjectScope {
   /** In the order of files and lines. */
   List<Untested> untested() {
     return untested;
+  }
+
+  /** The untested functions whose targets their modules count. */
+  Set<Untested> refused() {
+    return refused;
   }
 
   /** The user's reasons for untested code. */

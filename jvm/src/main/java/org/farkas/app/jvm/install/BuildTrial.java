@@ -6,14 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -65,8 +64,11 @@ public final class BuildTrial {
     errors.forEach(it -> DebugLog.log("the build says: %s", it));
   }
 
-  /** The tests of a class that fail or do not compile; empty if the build has not run its suite. */
-  public Optional<Set<String>> failures(TestFolder folder, String className) {
+  /**
+   * The build's message for each test of a class that fails or does not compile. The result is
+   * empty if the build has not run the suite.
+   */
+  public Optional<Map<String, String>> failures(TestFolder folder, String className) {
     String suite = folder.suite(className);
     String path = suite.replace('.', '/') + ".java";
     List<String> own = errors.stream().filter(it -> it.contains("/" + path)).toList();
@@ -74,12 +76,16 @@ public final class BuildTrial {
       SuiteText text =
           new SuiteText(
               Map.of(path, ProjectFiles.text(folder.file(className), StandardCharsets.UTF_8)));
-      return Optional.of(
-          own.stream()
-              .flatMap(it -> COMPILE_ERROR.matcher(it).results())
-              .map(it -> Long.parseLong(Objects.requireNonNullElse(it.group(1), it.group(2))))
-              .map(line -> text.at(path, line).flatMap(text::testOf).orElse(WHOLE_SUITE))
-              .collect(Collectors.toSet()));
+      Map<String, String> failed = new TreeMap<>();
+      for (String error : own) {
+        for (MatchResult place : COMPILE_ERROR.matcher(error).results().toList()) {
+          long line = Long.parseLong(Objects.requireNonNullElse(place.group(1), place.group(2)));
+          failed.putIfAbsent(
+              text.at(path, line).flatMap(text::testOf).orElse(WHOLE_SUITE),
+              error.substring(error.indexOf(path)));
+        }
+      }
+      return Optional.of(failed);
     }
     // Both build tools write their reports near the compiled classes.
     return folder.module().classFolders().stream()
@@ -93,10 +99,10 @@ public final class BuildTrial {
         .flatMap(BuildTrial::read);
   }
 
-  private static Optional<Set<String>> read(Path report) {
+  private static Optional<Map<String, String>> read(Path report) {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    Set<String> failed = new HashSet<>();
+    Map<String, String> failed = new TreeMap<>();
     String test = WHOLE_SUITE;
     int run = 0;
     try (InputStream in = Files.newInputStream(report)) {
@@ -109,12 +115,7 @@ public final class BuildTrial {
             run++;
           }
           case "skipped" -> run--;
-          case "failure", "error" -> {
-            failed.add(test);
-            DebugLog.log(
-                "%s fails in the build: %s: %.300s",
-                test, xml.getAttributeValue(null, "type"), xml.getAttributeValue(null, "message"));
-          }
+          case "failure", "error" -> failed.putIfAbsent(test, message(xml));
           default -> {}
         }
       }
@@ -123,5 +124,12 @@ public final class BuildTrial {
       DebugLog.failure("cannot read " + report, e);
       return Optional.empty();
     }
+  }
+
+  /** Gradle starts the message with the exception's type, and Maven does not. */
+  private static String message(XMLStreamReader failure) {
+    String type = Objects.requireNonNullElse(failure.getAttributeValue(null, "type"), "failure");
+    String message = Objects.requireNonNullElse(failure.getAttributeValue(null, "message"), type);
+    return message.startsWith(type) ? message : type + ": " + message;
   }
 }
