@@ -29,7 +29,7 @@ public class MessageOptionsTest {
       Pattern.compile(
           "pkg-config|git (rm|fetch|submodule) |ctest |cmake --build|meson test"
               + " --|sha256sum|--gtest_|compile it with"
-              + " --release|--enable-preview|--driver-mode|--specs=|-- --target=");
+              + " --release|--enable-preview|--driver-mode|--specs=|-- --target=|CFLAGS");
 
   /** The string constants with several words, and the templates of the report. */
   private static final List<String> TEXTS = new ArrayList<>();

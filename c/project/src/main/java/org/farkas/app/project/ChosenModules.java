@@ -76,7 +76,8 @@ record ChosenModules(ProjectSources sources, List<ModuleSource> modules, Optiona
               ? selection.path() + " has no C or C++ files"
               : "--include and --exclude leave none of the source files of " + selection.path(),
           found.files().isEmpty()
-              ? "give a compile_commands.json, a folder with C or C++ files, or such a file"
+              ? "give a compile_commands.json, a folder with C or C++ files, or such a file;"
+                  + " files in the folder of --out do not count"
               : "globs match paths from the project's root, such as "
                   + found.files().getFirst().file());
     }
