@@ -48,6 +48,7 @@ public final class LibraryProgram {
               "memory.h",
               "faults.h",
               "interceptors.h",
+              "streams.h",
               "model.h",
               "feedback.h",
               "objects.h",
@@ -81,7 +82,8 @@ public final class LibraryProgram {
 
   private static final List<String> INTERCEPTED =
       Pattern.compile("\\b__wrap_(\\w+)\\(")
-          .matcher(SOURCES.getOrDefault("interceptors.h", ""))
+          .matcher(
+              SOURCES.getOrDefault("interceptors.h", "") + SOURCES.getOrDefault("streams.h", ""))
           .results()
           .map(it -> it.group(1))
           .distinct()
@@ -223,7 +225,20 @@ public final class LibraryProgram {
    */
   public List<String> meter(Predicate<String> hasStub) {
     return inputs(
-        "meter", it -> hasStub.test(it) || !it.startsWith("farkas_system_") ? it : "__wrap_abort");
+        "meter",
+        it -> {
+          if (it.equals(Externals.UNEXPECTED)) {
+            return "farkas_report_unexpected";
+          }
+          return hasStub.test(it) || !it.startsWith("farkas_system_") ? it : "__wrap_abort";
+        });
+  }
+
+  /** The functions whose calls end a test, in alphabetical order. */
+  public List<String> forbiddenFunctions() {
+    return replacements.keySet().stream()
+        .filter(it -> Externals.UNEXPECTED.equals(replacements.get(it)))
+        .toList();
   }
 
   /** Links the search. Empty if an inline function of the headers would leave the library. */

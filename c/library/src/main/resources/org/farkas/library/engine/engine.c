@@ -5,6 +5,7 @@
 #include "memory.h"
 #include "faults.h"
 #include "interceptors.h"
+#include "streams.h"
 #include "model.h"
 #include "feedback.h"
 #include "classes.h"

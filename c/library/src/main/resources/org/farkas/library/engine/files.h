@@ -2,17 +2,16 @@
  * The files that a test passes by their paths. They lie in memory, and can only be read. files.c
  * and files.cpp do the same in a suite.
  */
-enum { MAX_FILES = 8, MAX_OPEN_FILES = 32, WORK_PER_FILE = 1500 };
+enum { MAX_FILES = 8, MAX_STREAMS = 256, WORK_PER_FILE = 1500 };
 
 static struct file {
   char path[32];
   text contents;
 } files[MAX_FILES];
 static int file_count;
-static FILE *open_files[MAX_OPEN_FILES];
+static FILE *streams[MAX_STREAMS]; /* all that the run has opened */
+static int stream_count;
 static const struct scenario *running;
-
-int _IO_fclose(FILE *stream); /* the C library's fclose */
 
 #ifdef FARKAS_CPP
 #define PATH_FORMAT "/proc/self/fd/%d"
@@ -63,10 +62,10 @@ FILE *farkas_system_open(const char *path, const char *mode) {
   int reads = *mode == 'r' && !strchr(mode, '+');
   for (struct file *each = files; reads && each < files + file_count; each++) {
     if (strcmp(each->path, path)) continue;
-    for (FILE **slot = open_files; slot < open_files + MAX_OPEN_FILES; slot++) {
-      if (!*slot) return *slot = open_contents(each->contents);
-    }
-    fail(UNUSABLE, 0);
+    if (stream_count == MAX_STREAMS) fail(UNUSABLE, 0);
+    FILE *stream = open_contents(each->contents);
+    if (stream) streams[stream_count++] = stream;
+    return stream;
   }
   if (reads) learn_path(path);
 #ifdef FARKAS_CPP
@@ -77,17 +76,15 @@ FILE *farkas_system_open(const char *path, const char *mode) {
 }
 
 int farkas_system_close(FILE *stream) {
-  for (FILE **slot = open_files; stream && slot < open_files + MAX_OPEN_FILES; slot++) {
-    if (*slot == stream) return *slot = 0, _IO_fclose(stream);
+  for (int i = 0; i < stream_count; i++) {
+    if (streams[i] == stream) return close_stream(stream);
   }
   if (run.active) fail(UNUSABLE, 0);
   return _IO_fclose(stream);
 }
 
 static void reset_files(void) {
-  for (FILE **slot = open_files; file_count && slot < open_files + MAX_OPEN_FILES; slot++) {
-    if (*slot) farkas_system_close(*slot);
-  }
+  while (stream_count > 0) _IO_fclose(streams[--stream_count]);
   file_count = 0;
 }
 

@@ -98,17 +98,6 @@ int __wrap_snprintf(char *to, size_t size, const char *format, ...) { WITH_ARGUM
 int __wrap_sprintf(char *to, const char *format, ...) { WITH_ARGUMENTS(__wrap_vsprintf(to, format, arguments)); }
 int __wrap_asprintf(char **to, const char *format, ...) { WITH_ARGUMENTS(__wrap_vasprintf(to, format, arguments)); }
 
-/* A void pointer of a test may lead here. The C library would wait for a lock in its bytes. */
-static FILE *real_stream(FILE *file) {
-  if ((uintptr_t)file >> 32 == (uintptr_t)HEAP >> 32) fail(UNUSABLE, 0);
-  return file;
-}
-
-size_t __wrap_fread(void *to, size_t size, size_t count, FILE *file) { return check(to, size * count), fread(to, size, count, real_stream(file)); }
-size_t __wrap_fwrite(void *from, size_t size, size_t count, FILE *file) { return check(from, size * count), fwrite(from, size, count, real_stream(file)); }
-char *__wrap_fgets(char *to, int size, FILE *file) { return check(to, MAX(size, 0)), fgets(to, size, real_stream(file)); }
-int __wrap_fputs(const char *text, FILE *file) { return __wrap_strlen(text), fputs(text, real_stream(file)); }
-
 void __wrap_qsort(void *all, size_t count, size_t size, int (*compare)(const void *, const void *)) {
   check(all, count * size);
   qsort(all, count, size, compare);

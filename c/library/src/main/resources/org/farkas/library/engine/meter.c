@@ -5,6 +5,7 @@
 #include "memory.h"
 #include "faults.h"
 #include "interceptors.h"
+#include "streams.h"
 
 /* What other threads reach depends on timing, and earns no coverage. */
 static __thread int test;
@@ -54,6 +55,15 @@ void __farkas_step(unsigned slot) {
   line_size += sprintf(line + line_size, " %u", slot);
   if (line_size > sizeof line - 32) __farkas_flush(0);
 }
+
+/* Replaces the functions that the library may not call. LibraryTrial.java reads the line. */
+void farkas_report_unexpected(void) {
+  dprintf(output, "\n@unexpected %d\n", test);
+  abort();
+}
+
+/* The stub of a C suite calls this, and a C++ library calls it directly. */
+__attribute__((weak)) int fclose(FILE *stream) { return test ? close_stream(stream) : _IO_fclose(stream); }
 
 #ifdef FARKAS_CPP
 #include "cpp.h"

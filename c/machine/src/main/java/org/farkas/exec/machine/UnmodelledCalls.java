@@ -46,6 +46,7 @@ final class UnmodelledCalls {
     }
     long size = x.bits(arguments[1]) * x.bits(arguments[2]);
     pointers.resolve(arguments[0], false);
+    pointers.requireNotNull(arguments[0]); // C requires this even for no bytes
     if (size != 0 && x.reference(arguments[0]) instanceof MemoryObject object) {
       long tooMany = object.sizeBytes() + 1L;
       checks.check(

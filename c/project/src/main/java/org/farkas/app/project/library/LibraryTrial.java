@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,6 +19,7 @@ import org.farkas.app.project.kept.Draft;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
+import org.farkas.job.Suggestions;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.replay.trial.RefusedCall;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.NullMarked;
 final class LibraryTrial {
   private static final int MAX_ROUNDS = 6;
   private static final Pattern SLOTS = Pattern.compile("@farkas(?: \\d{1,7}){2,}+");
+  private static final Pattern UNEXPECTED = Pattern.compile("@unexpected (\\d{1,7})");
   static final String CHECKED_HEAP =
       Externals.aliases(
           Stream.of("malloc", "calloc", "realloc", "free", "aligned_alloc", "posix_memalign")
@@ -98,6 +101,9 @@ final class LibraryTrial {
           List.of(false, true),
           instrumented -> run(suite, reporting, instrumented, instrumented ? measured : result));
     }
+    // Only the instrumented run can tell why such a test has aborted.
+    result.failed.replaceAll(
+        (test, why) -> forbiddenCall().equals(measured.failed.get(test)) ? forbiddenCall() : why);
     result.slots.keySet().stream()
         .filter(it -> !measured.slots.containsKey(it))
         .forEach(it -> result.onlyPlain.put(it, measured.causeOf(it)));
@@ -115,6 +121,7 @@ final class LibraryTrial {
       List<String> names = List.copyOf(left.tests());
       SuiteText text = instrumented ? numbered(left, names) : left;
       Map<Integer, BitSet> slots = new HashMap<>();
+      BitSet unexpected = new BitSet();
       CommittedSuite.Outcome outcome =
           new Draft(
                   text,
@@ -132,7 +139,7 @@ final class LibraryTrial {
                   line ->
                       RefusedCall.of(line)
                           .map(result.refused::add)
-                          .orElseGet(() -> take(line, slots)));
+                          .orElseGet(() -> take(line, slots, unexpected)));
       BuildErrors.in(text, outcome.output())
           .forEach(
               (piece, error) ->
@@ -148,6 +155,9 @@ final class LibraryTrial {
           result.failed.put(test.orElse(each.title()), CommittedSuite.explanation(each));
         }
       }
+      IntStream.range(0, names.size())
+          .filter(it -> unexpected.get(it + 1))
+          .forEach(it -> result.failed.put(names.get(it), forbiddenCall()));
       if (outcome.end() == CommittedSuite.End.RAN
           && outcome.tests().stream().noneMatch(it -> it.status() == TestOutcome.Status.NOT_RUN)) {
         return result;
@@ -175,7 +185,19 @@ final class LibraryTrial {
     return result;
   }
 
-  private static boolean take(String line, Map<Integer, BitSet> slots) {
+  private String forbiddenCall() {
+    List<String> functions = library.program().forbiddenFunctions();
+    return "calls a function that library tests do not run: "
+        + (functions.size() > 1 ? "one of " : "")
+        + Suggestions.listing(functions);
+  }
+
+  private static boolean take(String line, Map<Integer, BitSet> slots, BitSet unexpected) {
+    Matcher call = UNEXPECTED.matcher(line);
+    if (call.matches()) {
+      unexpected.set(Integer.parseInt(call.group(1)));
+      return true;
+    }
     if (!SLOTS.matcher(line).matches()) {
       return line.isEmpty();
     }
