@@ -139,6 +139,7 @@ public final class ClangDriver {
   public boolean preprocessIgnoringErrors(Path file, List<String> flags, Path output)
       throws IOException {
     List<String> command = command(flags);
+    command.addAll(List.of("-MD", "-MF", output + READ_FILES));
     command.addAll(List.of("-E", "-dD", "-fkeep-system-includes", "-x", language, argument(file)));
     Files.write(output, new byte[0]);
     try {
