@@ -40,7 +40,8 @@ final class ObjectNames {
     if (isOutOfReach(reader, origin.get())) {
       return Optional.empty();
     }
-    boolean local = reader.name().equals(caller.name()) || origin.get() instanceof Value.GlobalAddress;
+    boolean local =
+        reader.name().equals(caller.name()) || origin.get() instanceof Value.GlobalAddress;
     String through =
         local
             ? holder(caller, origin.get(), arguments).map(" through `%s`"::formatted).orElse("")
