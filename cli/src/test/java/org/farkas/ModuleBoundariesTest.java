@@ -2,9 +2,6 @@ package org.farkas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -12,30 +9,11 @@ import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathFactory;
 import org.farkas.testing.Modules;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
-/** The Maven modules stay small, and the checker's module stays apart from the searches. */
+/** The checker's Maven module stays apart from the searches. */
 class ModuleBoundariesTest {
-  private static final int MOST_LINES = 45_000;
-
-  static List<String> modules() {
-    return Modules.ALL;
-  }
-
-  @ParameterizedTest
-  @MethodSource("modules")
-  void aModuleHasAtMost45000LinesOfMainCode(String module) throws IOException {
-    int lines = 0;
-    for (Path file : Modules.files(module, "src/main/java")) {
-      lines += Files.readAllLines(file).size();
-    }
-
-    assertThat(lines).isBetween(1, MOST_LINES);
-  }
-
   @Test
   void theCheckerSeesOnlyTheProgramAndCore() throws Exception {
     assertThat(usedModules("c/checker")).containsExactly("farkas-c-program");

@@ -26,7 +26,7 @@ public final class Arguments {
    */
   public Arguments(String usage, String[] arguments) {
     List<String> words = List.of(usage.split(" ", -1));
-    CommandSpec spec = CommandSpec.create().name("benchmarks/" + words.getFirst());
+    CommandSpec spec = CommandSpec.create().name("benchmarks/benchmark " + words.getFirst());
     for (String word : words.subList(1, words.size())) {
       String[] parts = word.split("=", 2);
       if (!word.startsWith("--")) {

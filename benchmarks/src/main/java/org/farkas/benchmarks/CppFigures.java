@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.farkas.report.json.ResultReader;
 import org.jspecify.annotations.NullMarked;
 
-/** Checks the verdicts of C++ programs. Run through {@code benchmarks/cpp}. */
+/** Checks the verdicts of C++ programs. Run through {@code benchmarks/benchmark cpp}. */
 @NullMarked
 public final class CppFigures {
   private static final double LIMIT_SECONDS = 30;
@@ -68,7 +68,7 @@ public final class CppFigures {
     JsonNode expected =
         new ObjectMapper().readTree(root.resolve("benchmarks/data/classes/expected.json").toFile());
     text.append(
-        "By `benchmarks/cpp` on %s, %d processors (%s).%n"
+        "By `benchmarks/benchmark cpp` on %s, %d processors (%s).%n"
             .formatted(
                 LocalDate.now(ZoneOffset.UTC),
                 Runtime.getRuntime().availableProcessors(),

@@ -24,12 +24,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /**
- * The program of {@code benchmarks/diff}. A pair has the worst verdict of the functions that its
- * label is about.
+ * The program of {@code benchmarks/benchmark diff}. A pair has the worst verdict of the functions
+ * that its label is about.
  */
 @NullMarked
 @CommandLine.Command(
-    name = "benchmarks/diff",
+    name = "benchmarks/benchmark diff",
     showDefaultValues = true,
     mixinStandardHelpOptions = true)
 public final class EqBench implements Callable<Integer> {

@@ -16,7 +16,7 @@ import org.farkas.benchmarks.field.JavaTools;
 import org.farkas.benchmarks.field.MavenJars;
 import org.jspecify.annotations.NullMarked;
 
-/** {@code benchmarks/java}: the default strategy on Java libraries. */
+/** {@code benchmarks/benchmark java}: the default strategy on Java libraries. */
 @NullMarked
 final class JavaClasses {
   private final Path root;

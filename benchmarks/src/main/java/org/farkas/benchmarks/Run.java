@@ -18,7 +18,7 @@ import org.farkas.report.json.ResultReader;
 /**
  * Runs Farkas on the benchmark subjects as a user would, compares every verdict with the expected
  * one and prints a table, with a calibration figure of the same run: the seconds that this machine
- * needs at that moment for a fixed piece of work. Run through {@code benchmarks/run}.
+ * needs at that moment for a fixed piece of work. Run through {@code benchmarks/benchmark run}.
  */
 public final class Run {
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs each subject under each strategy several times, in turns so that what else the machine does
- * meets all alike, and prints the medians. Run through {@code benchmarks/strategies}.
+ * meets all alike, and prints the medians. Run through {@code benchmarks/benchmark strategies}.
  */
 public final class Strategies {
   private static final ObjectMapper JSON = new ObjectMapper();

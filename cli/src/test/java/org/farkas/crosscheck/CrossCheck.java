@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Compares what Farkas says that its suites cover with what gcov and clang's MC/DC say of the
- * emitted tests on the untouched source. Run through {@code benchmarks/crosscheck}; {@code
- * docs/internals/criteria.md} explains the table and the known kinds of difference.
+ * emitted tests on the untouched source. Run through {@code benchmarks/benchmark crosscheck};
+ * {@code docs/internals/criteria.md} explains the table and the known kinds of difference.
  */
 public final class CrossCheck {
   private final Path root;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The coverage that Farkas claims is the coverage that gcov and clang count; {@code
- * benchmarks/crosscheck} compares all examples and subjects.
+ * benchmarks/benchmark crosscheck} compares all examples and subjects.
  */
 @InTier(Tier.GATE)
 class CrossCheckTest {

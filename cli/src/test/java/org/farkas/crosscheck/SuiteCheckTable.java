@@ -5,7 +5,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The table that {@code benchmarks/crosscheck --suites} prints. */
+/** The table that {@code benchmarks/benchmark crosscheck --suites} prints. */
 final class SuiteCheckTable {
   static final String HEAD =
       """

@@ -8,7 +8,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The generated projects of {@code benchmarks/campaign}, and the comparison of their results. */
+/**
+ * The generated projects of {@code benchmarks/benchmark campaign}, and the comparison of their
+ * results.
+ */
 @NullMarked
 final class CampaignProjects {
   private CampaignProjects() {}

@@ -17,7 +17,7 @@ import org.farkas.benchmarks.Arguments;
 import org.farkas.benchmarks.Results;
 import org.jspecify.annotations.NullMarked;
 
-/** Compares campaigns with local runs. Run through {@code benchmarks/campaign}. */
+/** Compares campaigns with local runs. Run through {@code benchmarks/benchmark campaign}. */
 @NullMarked
 public final class Campaigns {
   private static final int WORKERS = 2;

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** Measures Farkas on prepared code bases. Run through {@code benchmarks/field}. */
+/** Measures Farkas on prepared code bases. Run through {@code benchmarks/benchmark field}. */
 @NullMarked
 @CommandLine.Command(
-    name = "benchmarks/field",
+    name = "benchmarks/benchmark field",
     description = "Measures Farkas with default options; see docs/internals/benchmarks.md.",
     footer = "--whole measures whole code bases; --whole --help lists its options.",
     sortOptions = false,
@@ -104,7 +104,7 @@ public final class Field implements Callable<Integer> {
                   if (!(failure instanceof IOException)) {
                     throw failure;
                   }
-                  System.err.println("benchmarks/field: " + failure.getMessage());
+                  System.err.println("benchmarks/benchmark field: " + failure.getMessage());
                   return 2;
                 })
             .execute(arguments));

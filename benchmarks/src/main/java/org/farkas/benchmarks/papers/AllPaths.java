@@ -22,7 +22,7 @@ import org.farkas.report.json.ResultReader;
  * the engine claims is counted again without it: gcc compiles the untouched source with a call in
  * every basic block; the tests are run, and different sequences of blocks are different paths.
  * Where the inputs are few, all of them are run too: there are as many sequences as paths. Run
- * through {@code benchmarks/allpaths}.
+ * through {@code benchmarks/benchmark allpaths}.
  */
 public final class AllPaths {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -38,7 +38,7 @@ public final class AllPaths {
         """
         ## All paths
 
-        By `benchmarks/allpaths` on %s, %d processors. An independent gcc build also runs the tests.
+        By `benchmarks/benchmark allpaths` on %s, %d processors. An independent gcc build also runs the tests.
         *Native* counts the distinct sequences of basic blocks that the tests take, and *all inputs* those that
         all inputs of a small domain take. *Printed* is the published figure. Engine times exclude native runs.
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs our versions of the programs of Sakti (2014, tables 4.2 to 4.7) with the constraint
- * strategy. Run through {@code benchmarks/constraints}.
+ * strategy. Run through {@code benchmarks/benchmark constraints}.
  */
 @NullMarked
 public final class Constraints {
@@ -48,7 +48,7 @@ public final class Constraints {
     for (String part : given.parts(List.of("du-paths", "paths"))) {
       StringBuilder text =
           new StringBuilder(
-              "By `benchmarks/constraints %s` on %s, %d processors.%n%n"
+              "By `benchmarks/benchmark constraints %s` on %s, %d processors.%n%n"
                   .formatted(
                       part,
                       LocalDate.now(ZoneOffset.UTC),

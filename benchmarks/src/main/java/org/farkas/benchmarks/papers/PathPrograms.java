@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rows of {@code benchmarks/allpaths}: which program with which inputs, and what is printed.
+ * The rows of {@code benchmarks/benchmark allpaths}: which program with which inputs, and what is
+ * printed.
  */
 final class PathPrograms {
   private PathPrograms() {}

@@ -15,7 +15,7 @@ import org.farkas.benchmarks.Results;
 /**
  * Programs whose branches must all be decided, some of them dead for reasons that loops hide,
  * beside the tables of Baluda, Braione, Denaro and Pezzè (2011). Run through {@code
- * benchmarks/proofs}.
+ * benchmarks/benchmark proofs}.
  */
 public final class Proofs {
   private static final String VERDICTS = "branches | covered | infeasible | open";
@@ -88,7 +88,7 @@ public final class Proofs {
   private void run() throws IOException, InterruptedException {
     text.append(
         """
-        By `benchmarks/proofs` on %s, strategy %s, at most %s of search each; seconds are those of the whole run.
+        By `benchmarks/benchmark proofs` on %s, strategy %s, at most %s of search each; seconds are those of the whole run.
         *Paper* gives the covered, infeasible and open branches in Baluda, Braione, Denaro and Pezzè (2011). The programs here
         are our own, so their numbers of branches differ.
         """

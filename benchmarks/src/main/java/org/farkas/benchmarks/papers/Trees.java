@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs our versions of the twelve programs of Lapierre (1998), and prints the tables of that thesis
- * beside its figures. Run through {@code benchmarks/trees}.
+ * beside its figures. Run through {@code benchmarks/benchmark trees}.
  */
 @NullMarked
 public final class Trees {
@@ -90,7 +90,7 @@ public final class Trees {
     programs.add(total(programs));
     StringBuilder text = new StringBuilder();
     text.append(
-        "By `benchmarks/trees --budget %s` on %s, %d processors.%n"
+        "By `benchmarks/benchmark trees --budget %s` on %s, %d processors.%n"
             .formatted(
                 budget, LocalDate.now(ZoneOffset.UTC), Runtime.getRuntime().availableProcessors()));
     coverage(text, programs);

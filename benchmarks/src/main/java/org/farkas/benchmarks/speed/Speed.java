@@ -13,7 +13,7 @@ import org.farkas.benchmarks.Arguments;
 import org.farkas.benchmarks.Measured;
 import org.jspecify.annotations.NullMarked;
 
-/** The program of {@code benchmarks/speed}. */
+/** The program of {@code benchmarks/benchmark speed}. */
 @NullMarked
 public final class Speed {
   private static final Path SUBJECTS = Arguments.ROOT.resolve("benchmarks/data/scale");

@@ -20,7 +20,10 @@ import org.farkas.benchmarks.Arguments;
 import org.farkas.benchmarks.Results;
 import org.jspecify.annotations.NullMarked;
 
-/** Compares test generators on tasks of Test-Comp. Run through {@code benchmarks/testcomp}. */
+/**
+ * Compares test generators on tasks of Test-Comp. Run through {@code benchmarks/benchmark
+ * testcomp}.
+ */
 @NullMarked
 public final class TestCompTasks {
   private static final String TOOLS = "Farkas | random | libFuzzer";
@@ -69,8 +72,10 @@ public final class TestCompTasks {
       System.exit(1);
     }
     String text =
-        ("`benchmarks/testcomp` with a budget of %d s. The first table has the mean share of gcov's"
-                + " branches that the tests take, and the second one their number.\n\n%s\n%s")
+        ("`benchmarks/benchmark testcomp` with a budget of %d s. The first table has the mean share"
+             + " of gcov's branches that the tests take, and the second one their number.\n\n"
+             + "%s\n"
+             + "%s")
             .formatted(seconds, summary(byCategory), rows);
     System.out.println(text);
   }

@@ -15,9 +15,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Measures the ten systems through their names. Run through {@code benchmarks/systems}. */
+/**
+ * Measures the ten systems through their names. Run through {@code benchmarks/benchmark systems}.
+ */
 @NullMarked
-@CommandLine.Command(name = "benchmarks/systems", showDefaultValues = true)
+@CommandLine.Command(name = "benchmarks/benchmark systems", showDefaultValues = true)
 public final class Systems implements Callable<Integer> {
   private static final Path CHECKOUT = Path.of(System.getProperty("checkout", "."));
 

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks the verdicts of a project run on the programs of {@link CppStateGenerator}: no branch that
- * random calls take natively may be infeasible. {@code benchmarks/cpp} starts this file as a
- * program, so it uses no test library.
+ * random calls take natively may be infeasible. {@code benchmarks/benchmark cpp} starts this file
+ * as a program, so it uses no test library.
  */
 public final class CppVerdictOracle {
   private static final int BATCH = 2;

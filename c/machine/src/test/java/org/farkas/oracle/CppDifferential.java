@@ -36,8 +36,8 @@ import org.farkas.testcase.ShapeOptions;
 
 /**
  * Compares the machine with g++ on C++ functions {@code unsigned long long run(unsigned)}. The
- * machine runs each input symbolically and then concretely. {@code benchmarks/cpp} starts this file
- * as a program, so it uses no test library.
+ * machine runs each input symbolically and then concretely. {@code benchmarks/benchmark cpp} starts
+ * this file as a program, so it uses no test library.
  */
 public final class CppDifferential {
   private static final long MAX_INSTRUCTIONS = 20_000_000;

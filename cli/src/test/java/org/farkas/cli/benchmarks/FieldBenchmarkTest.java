@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code benchmarks/field} on a project whose figures can be counted by hand. */
+/** Runs {@code benchmarks/benchmark field} on a project whose figures can be counted by hand. */
 @InTier(Tier.ALL)
 class FieldBenchmarkTest {
   /** Five targets, four branches and three mutants; the second comparison is never true. */
@@ -172,10 +172,10 @@ class FieldBenchmarkTest {
     Files.writeString(module.resolve("result.json"), "{\"items\": [" + target.formatted(1) + "]}");
     script("for last; do :; done; cp -R ../../delivered \"${last#--out=}\"");
     String command =
-        "\"$0\" --folder=. --manifest=field.json --launcher=launcher --existing"
+        "\"$0\" field --folder=. --manifest=field.json --launcher=launcher --existing"
             + " --skip=plain,llvm-cov; echo exit $?";
 
-    assertThat(run(folder, "sh", "-c", command, CHECKOUT + "/benchmarks/field"))
+    assertThat(run(folder, "sh", "-c", command, CHECKOUT + "/benchmarks/benchmark"))
         .contains("| all proofs | 2 | 2 | 1 |", "exit 1")
         .containsOnlyOnce("is proved infeasible, but 'check' reaches it");
   }
@@ -266,7 +266,8 @@ class FieldBenchmarkTest {
     List<String> words =
         new ArrayList<>(
             List.of(
-                CHECKOUT + "/benchmarks/field",
+                CHECKOUT + "/benchmarks/benchmark",
+                "field",
                 "--language=c",
                 "--folder=.",
                 "--manifest=field.json",

@@ -12,7 +12,7 @@ import org.farkas.testing.Tier;
 import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@code benchmarks/testcomp} on a task of our own. */
+/** Runs {@code benchmarks/benchmark testcomp} on a task of our own. */
 @InTier(value = Tier.ALL, rotates = false) // its budget is in real time
 class TestCompBenchmarkTest extends ProjectFixture {
   @Test
@@ -44,7 +44,8 @@ class TestCompBenchmarkTest extends ProjectFixture {
             """
                 .formatted(ContentHash.ofFile(root().resolve("own/tasks/key.c"))));
     String command =
-        "'%s/benchmarks/testcomp' --folder . --manifest '%s' --all".formatted(CHECKOUT, manifest);
+        "'%s/benchmarks/benchmark' testcomp --folder . --manifest '%s' --all"
+            .formatted(CHECKOUT, manifest);
 
     assertThat(shell(command)).isZero();
     assertThat(folder.resolve("shell.txt"))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code benchmarks/field --whole} on two files with two branches each. */
+/** Runs {@code benchmarks/benchmark field --whole} on two files with two branches each. */
 @InTier(Tier.ALL)
 class WholeBenchmarkTest {
   @TempDir Path folder;
@@ -87,7 +87,8 @@ class WholeBenchmarkTest {
     run(folder, "chmod", "+x", launcher.toString());
     return run(
         folder,
-        CHECKOUT + "/benchmarks/field",
+        CHECKOUT + "/benchmarks/benchmark",
+        "field",
         "--whole",
         "--folder=.",
         "--manifest=field.json",

@@ -303,7 +303,13 @@ class CampaignTest extends ProjectFixture {
   void aClusterGivesLocalResultsAlsoWhenAWorkerAndTheDriverAreKilled() throws Exception {
     assertThat(
             Programs.run(
-                folder, CHECKOUT + "/benchmarks/campaign", "--modules", "8", "--classes", "2"))
+                folder,
+                CHECKOUT + "/benchmarks/benchmark",
+                "campaign",
+                "--modules",
+                "8",
+                "--classes",
+                "2"))
         .contains("0 of them finished before. Files that differ from the local run: 0 of");
   }
 }

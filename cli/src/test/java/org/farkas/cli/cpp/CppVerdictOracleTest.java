@@ -28,9 +28,10 @@ class CppVerdictOracleTest extends CommandLineFixture {
   @Test
   @InTier(Tier.ALL)
   void theBenchmarkCompilesAndRunsBothOracles() throws Exception {
-    String benchmark = Programs.CHECKOUT.resolve("benchmarks/cpp").toString();
+    String benchmark = Programs.CHECKOUT.resolve("benchmarks/benchmark").toString();
 
-    assertThat(Programs.run(folder, benchmark, "--only=none", "--hierarchies=1", "--states=1"))
+    assertThat(
+            Programs.run(folder, benchmark, "cpp", "--only=none", "--hierarchies=1", "--states=1"))
         .contains("finds 0 differences on 1 hierarchies", "Native runs take 0 of");
   }
 }

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A sample of {@code benchmarks/crosscheck --suites}, and wrong results that it must notice. */
+/**
+ * A sample of {@code benchmarks/benchmark crosscheck --suites}, and wrong results that it must
+ * notice.
+ */
 class DeliveredSuitesTest extends CommandLineFixture {
   private static final String SOURCE =
       """

@@ -11,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** The program of {@code benchmarks/history}. It exits with 1 if a rule is broken. */
-@CommandLine.Command(name = "benchmarks/history", mixinStandardHelpOptions = true)
+/** The program of {@code benchmarks/benchmark history}. It exits with 1 if a rule is broken. */
+@CommandLine.Command(name = "benchmarks/benchmark history", mixinStandardHelpOptions = true)
 @NullMarked
 public final class History implements Callable<Integer> {
   static final Path ROOT = Path.of(System.getProperty("checkout", "")).toAbsolutePath();

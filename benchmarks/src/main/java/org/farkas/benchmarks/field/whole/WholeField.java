@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** Measures Farkas on untouched clones. Run through {@code benchmarks/field --whole}. */
+/** Measures Farkas on untouched clones. Run through {@code benchmarks/benchmark field --whole}. */
 @NullMarked
 @CommandLine.Command(
-    name = "benchmarks/field",
+    name = "benchmarks/benchmark field",
     description = "Measures Farkas on whole code bases; see docs/internals/benchmarks.md.",
     sortOptions = false,
     showDefaultValues = true)
