@@ -69,6 +69,8 @@ public record Delivered(
   public static Remark.LeftOut notWritten(DiagnosticException problem) {
     return new Remark.LeftOut(
         "no test program was written: " + problem.diagnostic().message(),
-        problem.diagnostic().category() == Category.INTERNAL);
+        problem.diagnostic().category() == Category.INTERNAL
+            ? Remark.LeftOut.Kind.LOST
+            : Remark.LeftOut.Kind.UNFIT);
   }
 }

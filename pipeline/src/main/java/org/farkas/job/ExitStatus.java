@@ -4,9 +4,9 @@ import org.farkas.base.Category;
 
 /** How a command ends; the codes are documented in {@code docs/reference/errors.md}. Worst last. */
 public enum ExitStatus {
-  /** Every target is decided. */
+  /** The command has done its job, although targets may be open. */
   DECIDED(0),
-  /** Some target is open. */
+  /** The command has run, but a test, a comparison or a requirement has failed. */
   OPEN(1),
   /** The user's input or flags. */
   USER(2),

@@ -134,14 +134,21 @@ public final class Gaps {
         report.tests().stream()
             .filter(it -> item.tests().contains(it.id()) && !faults(it))
             .toList();
-    boolean lost =
-        sound.stream()
-            .anyMatch(it -> it.remark().orElse(null) instanceof Remark.LeftOut out && out.lost());
-    return lost
-        ? ModuleReport.Gap.LOST
-        : sound.isEmpty() && !item.tests().isEmpty()
-            ? ModuleReport.Gap.FAULT
-            : ModuleReport.Gap.LEFT_OUT;
+    if (isLeftOut(sound, Remark.LeftOut.Kind.LOST)) {
+      return ModuleReport.Gap.LOST;
+    }
+    if (isLeftOut(sound, Remark.LeftOut.Kind.WITHHELD)) {
+      return ModuleReport.Gap.WITHHELD;
+    }
+    return sound.isEmpty() && !item.tests().isEmpty()
+        ? ModuleReport.Gap.FAULT
+        : ModuleReport.Gap.LEFT_OUT;
+  }
+
+  private static boolean isLeftOut(List<Report.TestEntry> tests, Remark.LeftOut.Kind kind) {
+    return tests.stream()
+        .anyMatch(
+            it -> it.remark().orElse(null) instanceof Remark.LeftOut out && out.kind() == kind);
   }
 
   /** A run that meets a limit of Farkas shows no fault of the program. */

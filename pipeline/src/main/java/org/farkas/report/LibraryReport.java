@@ -8,12 +8,17 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param suite the test file, relative to the output folder
  * @param passed the names of the tests that have passed
+ * @param undeliveredTests how many new tests were lost or withheld in their trial
  * @param blockingType of the types that the search could not build, the one that blocks the most
  *     open targets; may be empty
  */
 @NullMarked
 public record LibraryReport(
-    String suite, List<String> passed, List<ModuleReport.Change> changes, String blockingType) {
+    String suite,
+    List<String> passed,
+    int undeliveredTests,
+    List<ModuleReport.Change> changes,
+    String blockingType) {
   /** Stands for the results of such a suite in a stored run; they are in those of the modules. */
   public static final String FOLDER = "tests";
 }

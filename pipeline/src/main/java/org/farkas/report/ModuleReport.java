@@ -87,11 +87,19 @@ public record ModuleReport(
     /** Its test does not build or pass. */
     public static final String LOST = "lost";
 
-    /** No suite can or may hold its test. */
+    /** Its test tries to reach beyond its folder, so no suite may hold it. */
+    public static final String WITHHELD = "withheld";
+
+    /** No suite can hold its test. */
     public static final String LEFT_OUT = "left out";
 
     /** The budget ended before its first search. */
     public static final String NO_TIME = "no time";
+
+    /** Whether its test was lost or withheld. */
+    public boolean isUndelivered() {
+      return cause.equals(LOST) || cause.equals(WITHHELD);
+    }
   }
 
   /** What a finding needs besides a call. The first is the most likely to be a real fault. */

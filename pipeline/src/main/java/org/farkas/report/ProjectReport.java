@@ -98,6 +98,35 @@ public record ProjectReport(
     return gap.kind().needsJustification() && justified.containsKey(gap.key());
   }
 
+  /** The open targets that have no justification. */
+  public List<ModuleReport.Gap> openTargets() {
+    return gaps()
+        .filter(gap -> gap.kind() == ModuleReport.GapKind.OPEN && !isJustified(gap))
+        .toList();
+  }
+
+  /** Whether no test covers a target, although some are open or some code is untested. */
+  public boolean testsNothing() {
+    return totals().inSuite() == 0 && !(openTargets().isEmpty() && missing().isEmpty());
+  }
+
+  /** The files and library suites for which tests were found, but all were lost or withheld. */
+  public List<String> missingSuites() {
+    return Stream.concat(
+            modules.stream()
+                .filter(it -> it.totals().inSuite() == 0)
+                .filter(
+                    it ->
+                        it.gaps().stream()
+                            .anyMatch(gap -> gap.isUndelivered() && !isJustified(gap)))
+                .map(ModuleReport::file),
+            libraries.stream()
+                .filter(it -> it.passed().isEmpty() && it.undeliveredTests() > 0)
+                .map(LibraryReport::suite))
+        .distinct()
+        .toList();
+  }
+
   /** The findings once per place, the most likely faults first. */
   public List<ModuleReport.RankedFinding> findings() {
     Set<String> places = new HashSet<>();

@@ -4,15 +4,24 @@ package org.farkas.report;
 public sealed interface Remark {
   String reason();
 
-  /**
-   * The test is among the data only.
-   *
-   * @param lost whether it should be in the suite, but Farkas has failed to write it so that it
-   *     passes
-   */
-  record LeftOut(String reason, boolean lost) implements Remark {
+  /** The test is among the data only. */
+  record LeftOut(String reason, Kind kind) implements Remark {
+    /** Why a test is not in the suite. */
+    public enum Kind {
+      /** No suite can hold it. */
+      UNFIT,
+      /** It should be in the suite, but Farkas has failed to write it so that it passes. */
+      LOST,
+      /** It tries to reach beyond its folder. */
+      WITHHELD
+    }
+
     public LeftOut(String reason) {
-      this(reason, false);
+      this(reason, Kind.UNFIT);
+    }
+
+    public boolean lost() {
+      return kind == Kind.LOST;
     }
   }
 

@@ -39,6 +39,11 @@ public record Untested(
         true);
   }
 
+  /** The paths of a function that an incomplete enumeration may have missed. */
+  public static Untested unknownPaths(String file, String function) {
+    return estimated(file, 0, function, "the search for paths is incomplete");
+  }
+
   /** A whole file, whose targets are unknown. */
   public static Untested ofFile(String file, String reason) {
     return estimated(file, 0, "", reason);

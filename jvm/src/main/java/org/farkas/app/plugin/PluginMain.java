@@ -27,8 +27,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs the project in the working folder, as a {@link PluginRequest} on standard input describes
- * it. It exits with the {@linkplain ExitStatus#codeForLauncher codes} of {@code farkas generate},
- * but open targets alone are no failure.
+ * it. It exits with the {@linkplain ExitStatus#codeForLauncher codes} of {@code farkas generate}.
  */
 @NullMarked
 public final class PluginMain {
@@ -95,11 +94,6 @@ public final class PluginMain {
         ProjectSummary.ofJava(
             report, configuration.settings().get(Options.OUT), millis, false, Style.PLAIN));
     log.print(result.installation());
-    boolean satisfied =
-        report.changes().isEmpty()
-            && result.installed() == ExitStatus.DECIDED
-            && report.existing().stream().allMatch(each -> each.failed().isEmpty())
-            && report.requirements().stream().allMatch(report::meets);
-    return result.status() == ExitStatus.OPEN && satisfied ? ExitStatus.DECIDED : result.status();
+    return result.status();
   }
 }

@@ -3,6 +3,7 @@ package org.farkas.job.project;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.Suggestions;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.jspecify.annotations.NullMarked;
@@ -15,13 +16,18 @@ final class ExitCauses {
   private final List<String> causes = new ArrayList<>();
   private final List<String> advice = new ArrayList<>();
 
-  /** Requirements take the place of the rule that no target may stay open. */
-  ExitCauses(ProjectReport report, boolean pathsMissing, boolean checks) {
+  /**
+   * Open targets and untested code are no cause. If the user has set requirements, these alone say
+   * how much must be tested.
+   */
+  ExitCauses(ProjectReport report, boolean checks) {
     this.report = report;
     this.checks = checks;
     if (report.requirements().isEmpty() && !report.onlyMeasured() && !checks) {
-      openTargets();
-      untestedCode();
+      missingSuites();
+      if (causes.isEmpty() && report.testsNothing()) {
+        causes.add("no test covers any target");
+      }
     }
     report.requirements().stream().filter(each -> !report.meets(each)).forEach(this::unmet);
     int failed = report.existing().map(each -> each.failed().size()).orElse(0);
@@ -36,9 +42,6 @@ final class ExitCauses {
     }
     if (!report.changes().isEmpty()) {
       adviseOnChanges();
-    }
-    if (pathsMissing) {
-      causes.add("the search for paths is incomplete");
     }
   }
 
@@ -56,24 +59,11 @@ final class ExitCauses {
     }
   }
 
-  private void openTargets() {
-    List<ModuleReport.Gap> open =
-        report
-            .gaps()
-            .filter(gap -> gap.kind() == ModuleReport.GapKind.OPEN && !report.isJustified(gap))
-            .toList();
-    if (!open.isEmpty()) {
-      causes.add(open.size() + (open.size() == 1 ? " target is open" : " targets are open"));
-      advice.add(
-          "To allow open targets, set your own threshold with --require %s=PERCENT."
-              .formatted(open.getFirst().criteria().stream().findFirst().orElse("CRITERION")));
-    }
-  }
-
-  private void untestedCode() {
-    if (!report.missing().isEmpty()) {
-      causes.add("some code is not tested");
-      advice.add("Exclude the untested code, or justify it.");
+  private void missingSuites() {
+    List<String> missing = report.missingSuites();
+    if (!missing.isEmpty()) {
+      causes.add("all tests of %s were lost or withheld".formatted(Suggestions.listing(missing)));
+      advice.add("To accept that, set your own threshold with --require.");
     }
   }
 
@@ -107,8 +97,11 @@ final class ExitCauses {
     if (!report.changes().isEmpty()) {
       return "Their suites were kept, and all other results were written.";
     }
-    return report.totals().byGeneratedTests() > 0
+    if (report.totals().byGeneratedTests() == 0) {
+      return "The results were written.";
+    }
+    return report.missingSuites().isEmpty()
         ? "The suites were written."
-        : "The results were written.";
+        : "The other suites were written.";
   }
 }

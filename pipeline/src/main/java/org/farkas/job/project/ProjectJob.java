@@ -129,12 +129,7 @@ public final class ProjectJob {
           "--accept-only %s does not accept the tests listed below"
               .formatted(String.join(", ", options.policy().acceptOnly())));
     }
-    // A source is open by itself only if its paths are incomplete.
-    ExitCauses causes =
-        new ExitCauses(
-            report,
-            done.stream().anyMatch(each -> each.status() == ExitStatus.OPEN),
-            options.policy().checks());
+    ExitCauses causes = new ExitCauses(report, options.policy().checks());
     if (causes.status() == ExitStatus.OPEN) {
       user.exitCause(causes.message());
     }

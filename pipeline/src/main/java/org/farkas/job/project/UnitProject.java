@@ -3,6 +3,7 @@ package org.farkas.job.project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
@@ -11,8 +12,10 @@ import org.farkas.job.UnitFolder;
 import org.farkas.job.UnitPipeline;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Report;
+import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,6 +33,7 @@ public final class UnitProject implements Project {
   private final ProjectOptions options;
   private final UserInterface user;
   private final UnitPipeline pipeline;
+  private final List<Untested> unknownPaths = new CopyOnWriteArrayList<>();
 
   private UnitProject(List<UnitFolder> units, ProjectOptions options, UserInterface user) {
     this.units = units;
@@ -74,6 +78,11 @@ public final class UnitProject implements Project {
   @Override
   public List<Source> modules() {
     return units.stream().<Source>map(NamedUnit::new).toList();
+  }
+
+  @Override
+  public List<Untested> untested() {
+    return List.copyOf(unknownPaths);
   }
 
   @Override
@@ -128,11 +137,11 @@ public final class UnitProject implements Project {
       }
       user.unitDone(report, written.files());
 
-      boolean pathsMissing =
-          unit.enumeratesPaths() && report.paths().filter(Report.Paths::complete).isEmpty();
-      return new Done(
-          Optional.of(unit.subject().summary(report)),
-          written.status().and(pathsMissing ? ExitStatus.OPEN : ExitStatus.DECIDED));
+      ModuleReport summary = unit.subject().summary(report);
+      if (unit.enumeratesPaths() && report.paths().filter(Report.Paths::complete).isEmpty()) {
+        unknownPaths.add(Untested.unknownPaths(summary.file(), unit.name()));
+      }
+      return new Done(Optional.of(summary), written.status());
     }
   }
 }

@@ -1,8 +1,11 @@
 package org.farkas.report.console;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.report.AppliedJustification;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.coverage.Printable;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +27,7 @@ public final class RequirementSummary {
   public static String of(ProjectReport report, Style style) {
     RequirementSummary summary = new RequirementSummary(report, style);
     summary.reviews();
+    summary.unrequired();
     summary.requirements();
     return summary.out.toString();
   }
@@ -48,6 +52,34 @@ public final class RequirementSummary {
   private static String review(AppliedJustification each, String action) {
     return Printable.line(
         "%s: %s: %s `%s`".formatted(each.where(), each.subject(), action, each.mark()));
+  }
+
+  /**
+   * Without a requirement, the exit code does not show what is left, so the summary ends with it.
+   */
+  private void unrequired() {
+    if (!report.requirements().isEmpty() || report.onlyMeasured()) {
+      return;
+    }
+    List<ModuleReport.Gap> open = report.openTargets();
+    List<String> left = new ArrayList<>();
+    if (!open.isEmpty()) {
+      left.add(
+          Phrases.count(open.size(), "target") + (open.size() == 1 ? " is open" : " are open"));
+    }
+    if (!report.missing().isEmpty()) {
+      left.add((left.isEmpty() ? "Some" : "some") + " code is not tested");
+    }
+    Stream.concat(
+            open.stream().flatMap(gap -> gap.criteria().stream()),
+            report.modules().stream().flatMap(module -> module.byCriterion().keySet().stream()))
+        .findFirst()
+        .filter(_ -> !left.isEmpty())
+        .ifPresent(
+            criterion ->
+                lists.line(
+                    "\n%s. To enforce a minimum, add --require %s=PERCENT."
+                        .formatted(style.attention(String.join(", and ", left)), criterion)));
   }
 
   private void requirements() {

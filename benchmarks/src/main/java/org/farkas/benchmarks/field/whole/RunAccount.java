@@ -86,7 +86,7 @@ record RunAccount(Map<String, Long> targets, Map<String, Long> stageMillis, List
       default ->
           switch (cause) {
             case "no time", "not tried" -> UNSEARCHED;
-            case "lost", "left out" -> LOST;
+            case "lost", "withheld", "left out" -> LOST;
             default -> cause;
           };
     };

@@ -72,7 +72,9 @@ final class TestStates {
    */
   void weaken(EmissionTest test, String reason) {
     String name = SuiteParts.test(test);
-    if (reason.equals(SuiteTrial.TIMED_OUT) || RefusedCall.isReason(reason)) {
+    if (RefusedCall.isReason(reason)) {
+      leaveOut(name, new Remark.LeftOut(reason, Remark.LeftOut.Kind.WITHHELD));
+    } else if (reason.equals(SuiteTrial.TIMED_OUT)) {
       leaveOut(name, reason);
     } else if (test.isObserved()) {
       DebugLog.log("%s loses the checks that the machine supplies: %s", name, reason);
@@ -148,7 +150,7 @@ final class TestStates {
 
   /** The same for a test that does not build or pass. */
   void lose(String name, String reason) {
-    leaveOut(name, new Remark.LeftOut(reason, true));
+    leaveOut(name, new Remark.LeftOut(reason, Remark.LeftOut.Kind.LOST));
   }
 
   private void leaveOut(String name, Remark remark) {

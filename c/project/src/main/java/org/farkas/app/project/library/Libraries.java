@@ -129,6 +129,7 @@ public final class Libraries {
         new LibraryReport(
             stored.file(),
             List.of(),
+            0,
             List.of(ModuleReport.Change.notCompared(stored.unit(), stored.file(), reason)),
             ""));
   }

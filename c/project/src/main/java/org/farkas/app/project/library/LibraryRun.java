@@ -72,6 +72,7 @@ final class LibraryRun {
   private Draft suite;
   private NavigableMap<String, BitSet> slots = new TreeMap<>();
   private String blockingType = "";
+  private int undeliveredTests;
   private boolean gotNewStubs;
 
   LibraryRun(OpenLibrary library, Optional<StoredLibrary> stored) {
@@ -166,6 +167,7 @@ final class LibraryRun {
     return new LibraryReport(
         ProjectLayout.TESTS + "/" + suite.build().parts().getFirst().source(),
         List.copyOf(slots.keySet()),
+        undeliveredTests,
         changes,
         blockingType);
   }
@@ -406,6 +408,7 @@ final class LibraryRun {
             : trial.runNew(printed).refused();
     if (!refused.isEmpty()) {
       record.remove(lost, false);
+      undeliveredTests += lost.size();
       context
           .user()
           .note(
@@ -422,6 +425,7 @@ final class LibraryRun {
       slots = passed;
     }
     record.remove(lost, false);
+    undeliveredTests += lost.size();
     if (!lost.isEmpty()) {
       String culprit = disturbed.orElseGet(() -> Collections.min(lost));
       context
