@@ -28,6 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The whole command line on C files in a temporary folder, and what it says and leaves there. */
 @InTier(Tier.GATE)
 public abstract class CommandLineFixture {
+  /**
+   * What the methods here return if {@code generate} exits with 0, but reports open targets or
+   * untested code. So a test that expects 0 also checks that nothing is left.
+   */
+  public static final int ZERO_WITH_GAPS = -1;
+
   private static final String SCHEMA = "../docs/formats/result.schema.json";
 
   @TempDir protected Path folder;
@@ -105,7 +111,9 @@ public abstract class CommandLineFixture {
     Budget whole = CountedWork.guarded(Budget.ofMillis(mostMillis));
     int code = Cli.run(arguments, console, ClangEngine::open, whole).code();
     assertThat(errors.toString()).doesNotContain("[step-failed]");
-    return code;
+    boolean gaps =
+        arguments.indexOf("generate") == 0 && out.toString().contains("To enforce a minimum");
+    return code == 0 && gaps ? ZERO_WITH_GAPS : code;
   }
 
   protected int farkas(String... arguments) {

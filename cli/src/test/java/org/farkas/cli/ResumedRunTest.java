@@ -100,8 +100,8 @@ class ResumedRunTest extends CommandLineFixture {
   }
 
   private void assertEndsLikeAnUnbrokenRun() {
-    assertThat(farkas(generate("out"))).as(said()).isOne();
-    assertThat(farkas(generate("unbroken"))).as(said()).isOne();
+    assertThat(farkas(generate("out"))).as(said()).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(farkas(generate("unbroken"))).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(folder.resolve("out/tests/test_unit.c"))
         .hasSameTextualContentAs(folder.resolve("unbroken/tests/test_unit.c"));
     assertThat(unfinished()).doesNotExist();
@@ -114,7 +114,7 @@ class ResumedRunTest extends CommandLineFixture {
     assertThat(stateOfMix().finishedStages()).doesNotContain(Stage.STRENGTHENING);
     Files.delete(unfinished()); // a run in real time leaves none, and so does not start again
 
-    assertThat(farkas(generate("out"))).as(said()).isOne();
+    assertThat(farkas(generate("out"))).as(said()).isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(folder.resolve("out/tests/test_unit.c"))
         .content()
@@ -134,8 +134,8 @@ class ResumedRunTest extends CommandLineFixture {
   @Test
   void aKillBetweenTheLastWritesLosesNoEarlierResult() throws IOException {
     source(MIX.replace("3 * a + b - c", "b"));
-    assertThat(farkas(generate("out"))).as(said()).isOne();
-    assertThat(farkas(generate("unbroken"))).as(said()).isOne();
+    assertThat(farkas(generate("out"))).as(said()).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(farkas(generate("unbroken"))).as(said()).isEqualTo(ZERO_WITH_GAPS);
     Path inputs = folder.resolve("out/modules/unit/mix/" + InputsFile.PATH);
     source(MIX.replace("3 * a + b - c", "a > 7 ? c : b"));
     String before = Files.readString(inputs);

@@ -127,7 +127,7 @@ class CrossCompilerTest extends ProjectFixture {
         int untyped(void) { volatile unsigned *r = (void *)0x40011000; return *r ? 1 : 0; }
         void enable(unsigned base) { *(volatile unsigned *)(base + 12) |= 1; }
         """);
-    assertThat(run("--budget", "2s", "--", "-mcpu=cortex-m4")).as(said()).isEqualTo(1);
+    assertThat(run("--budget", "2s", "--", "-mcpu=cortex-m4")).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(project().at("/targets/open").asInt()).isEqualTo(2);
     assertThat(said()).contains("absolute address 0xfffff400").doesNotContain("null pointer");
   }

@@ -134,9 +134,9 @@ class FirmwareTest extends ProjectFixture {
   void aSingleFunctionIsRepeatedOnlyOnRequest() throws Exception {
     Path source = file("a.c", "int tick(void) { static int ms; return ++ms >= 500 ? 1 : 0; }\n");
 
-    assertThat(run(source, "--all", "--deterministic", "--budget", "1s")).isOne();
+    assertThat(run(source, "--all", "--deterministic", "--budget", "1s")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(said()).contains("--calls");
-    assertThat(run(source, "--all", "--deterministic", "--budget", "1s", "--calls", "499")).isOne();
+    assertThat(run(source, "--all", "--deterministic", "--budget", "1s", "--calls", "499")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(run(source, "--all", "--deterministic", "--budget", "1s", "--calls", "500"))
         .as(said())
         .isZero();

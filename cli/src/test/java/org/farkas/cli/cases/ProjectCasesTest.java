@@ -78,10 +78,12 @@ class ProjectCasesTest extends ProjectFixture {
             assertThat(shell(step[1]))
                 .as("%s%n%s", line, Files.readString(folder.resolve("shell.txt")))
                 .isZero();
-        case "exit 0", "exit 1", "exit 2" ->
-            assertThat("exit " + farkasInRealTime(arguments(step[1])))
-                .as("%s%n%s", line, said())
-                .isEqualTo(step[0]);
+        case "exit 0", "exit 0 with gaps", "exit 1", "exit 2" -> {
+          int code = farkasInRealTime(arguments(step[1]));
+          assertThat(code == ZERO_WITH_GAPS ? "exit 0 with gaps" : "exit " + code)
+              .as("%s%n%s", line, said())
+              .isEqualTo(step[0]);
+        }
         default -> throw new IllegalArgumentException("unknown step: " + line);
       }
     }

@@ -300,7 +300,7 @@ class CommittedSuiteTest extends ProjectFixture {
         __attribute__((weak)) double ready(double level) { return level; }
         int toll(void) { return ready(1) > 0 ? 0 : 1; }
         """);
-    assertThat(run()).as(said()).isOne();
+    assertThat(run()).as(said()).isEqualTo(ZERO_WITH_GAPS);
     String suite = text(SUITE);
 
     assertThat(run("--assume=not-overridden(ready)=no file does")).as(said()).isZero();

@@ -66,7 +66,7 @@ class CompileTimeCodeTest extends ProjectFixture {
   void inCppOnlyRunTimeCodeHasTargetsAndProofs() throws IOException {
     file("lanes.cpp", LANES);
 
-    assertThat(run("--budget=1s", "--", "-std=c++20")).as(said()).isOne();
+    assertThat(run("--budget=1s", "--", "-std=c++20")).as(said()).isEqualTo(ZERO_WITH_GAPS);
 
     List<String> verdicts = verdicts("modules/lanes");
     assertThat(verdicts)
@@ -89,7 +89,7 @@ class CompileTimeCodeTest extends ProjectFixture {
 
     assertThat(run(source, "--function=speeding", "--budget=1s", "--", "-std=c++20"))
         .as(said())
-        .isOne();
+        .isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(verdicts("speeding"))
         .containsExactlyInAnyOrder("lanes == 4 true: open", "lanes == 4 false: covered");

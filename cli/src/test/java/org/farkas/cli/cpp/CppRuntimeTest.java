@@ -144,7 +144,7 @@ class CppRuntimeTest extends CppFixture {
         """;
     assertThat(generate(text, "--all", "--strategy", strategy, "--budget", "2s"))
         .as(said())
-        .isOne();
+        .isEqualTo(ZERO_WITH_GAPS);
     for (String unit : List.of("timed", "grown", "cached", "counted", "first", "handled")) {
       assertThat(notCovered(result(unit)))
           .as(unit)

@@ -58,7 +58,7 @@ class CppTemplatesTest extends ProjectFixture {
         }
         """);
 
-    assertThat(plain(root())).as(said()).isEqualTo(1);
+    assertThat(plain(root())).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(project().at("/untested/0").toString()).contains("as in --instantiate lib::Small");
     assertThat(plain(root(), "--instantiate", "lib::Small")).as(said()).isZero();
     assertThat(farkas("replay", output().toString())).as(said()).isZero();
@@ -107,7 +107,7 @@ class CppTemplatesTest extends ProjectFixture {
         }
         """);
 
-    assertThat(plain(root())).as(said()).isEqualTo(1);
+    assertThat(plain(root())).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(project().get("untested").findValuesAsText("function"))
         .containsExactly("Text::length", "never");
     assertThat(said()).contains("nothing instantiates this template");

@@ -41,7 +41,7 @@ class ResumeAfterBudgetTest extends CommandLineFixture {
   @InTier(Tier.ALL)
   void noPathIsLost() throws IOException {
     for (String budget : List.of("10ms", "20ms", "30ms")) {
-      assertThat(enumerate(budget)).as(said()).isEqualTo(1);
+      assertThat(enumerate(budget)).as(said()).isEqualTo(ZERO_WITH_GAPS);
     }
 
     assertThat(enumerate("30s")).as(said()).isZero();

@@ -215,7 +215,7 @@ class ContractTest extends CommandLineFixture {
               "--budget=20s",
               "--strategy=" + strategy);
       // The checker does not carry the range of one pointer over to an equal one.
-      assertThat(code).as(strategy + out + errors).isOne();
+      assertThat(code).as(strategy + out + errors).isEqualTo(ZERO_WITH_GAPS);
       assertThat(notCovered(result("pack")))
           .as(strategy)
           .containsExactly(

@@ -137,7 +137,7 @@ class BuildFlagsRunTest extends ProjectFolderFixture {
         \tcc tank.c test.c && ./a.out
         """);
 
-    assertThat(run("--existing")).as(said()).isOne();
+    assertThat(run("--existing")).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(verdicts()).containsExactly("tank.c 2/0/1");
     assertThat(report().at("/untested/0/reason").asText()).contains("with -DTANK_LITRES=40");
   }

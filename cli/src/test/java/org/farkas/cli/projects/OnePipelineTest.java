@@ -52,7 +52,7 @@ class OnePipelineTest extends ProjectFixture {
           - {function: ratio, reason: assembly}
         """);
 
-    assertThat(run(source, "--function=ratio")).as(said()).isEqualTo(1);
+    assertThat(run(source, "--function=ratio")).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(said()).doesNotContain("Required");
     assertThat(run(source, "--function=ratio", "--require=mcdc=100")).as(said()).isZero();
   }
@@ -130,7 +130,7 @@ class OnePipelineTest extends ProjectFixture {
             }
             """);
 
-    assertThat(run(source, "--all", "--budget=1h", "--total-budget=1s")).as(said()).isEqualTo(1);
+    assertThat(run(source, "--all", "--budget=1h", "--total-budget=1s")).as(said()).isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(result(output(), "steps").path("interrupted").asBoolean()).isFalse();
   }

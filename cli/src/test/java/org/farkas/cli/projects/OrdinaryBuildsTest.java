@@ -71,7 +71,7 @@ class OrdinaryBuildsTest extends ProjectFixture {
     file("a.c", "int f(char c) { return c > 127 ? 1 : 0; }\n");
     database("a.c", "vendor-cc");
 
-    assertThat(run()).as(said()).isEqualTo(1);
+    assertThat(run()).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(said()).contains("no proofs, because the target of the compiler 'vendor-cc'");
     assertThat(project().at("/targets/open").asInt()).isEqualTo(1);
     assertThat(farkas("explain", output().toString(), "a.c:1")).as(said()).isZero();
@@ -111,7 +111,7 @@ class OrdinaryBuildsTest extends ProjectFixture {
   void anUnknownCppCompilerGivesNoProofs() throws IOException {
     file("a.cpp", "int f(char c) { return c > 127 ? 1 : 0; }\n");
     database("a.cpp", "vendor-c++");
-    assertThat(run()).as(said()).isEqualTo(1);
+    assertThat(run()).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(project().at("/targets/open").asInt()).isEqualTo(1);
   }
 

@@ -147,7 +147,7 @@ class OtherFilesTest extends CommandLineFixture {
         struct device { int state; long more; };
         int state_of(struct device *d) { return d->state; }
         """);
-    assertThat(generateStep("other.c")).isEqualTo(1);
+    assertThat(generateStep("other.c")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(out.toString().replaceAll("\\s+", " "))
         .contains("type 'struct device', which is defined only in another file")
         .doesNotContain("Faults found", "Less likely faults");
@@ -159,7 +159,7 @@ class OtherFilesTest extends CommandLineFixture {
     file("mod.c", Files.readString(folder.resolve("mod.c")) + "void grow(void) { state++; }\n");
     // helper() gives that only after grow().
     file("app.c", Files.readString(folder.resolve("app.c")).replace("== 12", "== 4002"));
-    assertThat(generateStep("mod.c", "other.c")).isEqualTo(1);
+    assertThat(generateStep("mod.c", "other.c")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(out.toString()).contains("initial state of file1.state", "another file");
   }
 

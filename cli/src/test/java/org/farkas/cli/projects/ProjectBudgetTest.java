@@ -21,10 +21,10 @@ class ProjectBudgetTest extends ProjectFixture {
   void moreTimeGoesOnWithTheOpenTargets() throws IOException {
     file("lock.c", LOCK + "int sign(int x) { return x < 0 ? -1 : 1; }\n");
 
-    assertThat(run("--total-budget=100ms")).as(said()).isOne();
+    assertThat(run("--total-budget=100ms")).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(said()).contains("--total-budget");
 
-    assertThat(run("--total-budget=100ms")).as(said()).isOne();
+    assertThat(run("--total-budget=100ms")).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(searched()).isEmpty();
 
     assertThat(run("--total-budget=10s")).as(said()).isZero();
@@ -44,7 +44,7 @@ class ProjectBudgetTest extends ProjectFixture {
             "--jobs=1",
             "--library=off");
 
-    assertThat(farkasInRealTime(command)).as(said()).isOne();
+    assertThat(farkasInRealTime(command)).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(said()).contains("compiling alone takes about", "no time was left to compile it");
     assertThat(searched()).containsExactly("a");
 

@@ -146,7 +146,7 @@ class ProjectRunTest extends ProjectFixture {
         int small(unsigned char n) { return first(1, n); }
         """);
 
-    assertThat(run("--budget", "300ms")).as(said()).isEqualTo(1);
+    assertThat(run("--budget", "300ms")).as(said()).isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(project().at("/files/0/gaps").findValuesAsText("text")).containsExactly("value < 0");
     assertThat(project().at("/targets/infeasible").asInt()).isZero();

@@ -67,7 +67,7 @@ class HintsTest extends ProjectFixture {
   @InTier(Tier.ALL)
   void theSizeHintsOfSingleFunctionsPassAShellAndAreAccepted() throws Exception {
     Path source = file("sizes.c", SIZES);
-    assertThat(run(source, "--all", "--budget", "300ms")).as(said()).isEqualTo(1);
+    assertThat(run(source, "--all", "--budget", "300ms")).as(said()).isEqualTo(ZERO_WITH_GAPS);
     String printed = out.toString();
     assertThat(printed).contains("than the stub of fill() provides");
     for (int line = 4; line <= 6; line++) {
@@ -95,7 +95,7 @@ class HintsTest extends ProjectFixture {
     file(
         "row.cpp",
         "namespace n { struct Row { int *v; int far() { return v[5000] == 7 ? 1 : 0; } }; }\n");
-    assertThat(run("--budget", "300ms")).as(said()).isEqualTo(1);
+    assertThat(run("--budget", "300ms")).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(out.toString()).doesNotContain("--length", "--string");
 
     StringBuilder yaml = new StringBuilder("files:\n");

@@ -43,7 +43,7 @@ abstract class ReportFixture extends ProjectFixture {
             text: calls == 9
             reason: see <b>procedure</b> 12 & "13"
         """);
-    assertThat(run(options)).as(said()).isEqualTo(1);
+    assertThat(run(options)).as(said()).isEqualTo(ZERO_WITH_GAPS);
     assertThat(project().get("targets").toString())
         .isEqualTo(
             """

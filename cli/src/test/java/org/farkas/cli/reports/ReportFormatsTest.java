@@ -34,7 +34,7 @@ class ReportFormatsTest extends ReportFixture {
     diffCoverReadsCobertura();
     sarifIsValid();
     junitparserReadsJunit();
-    assertThat(run("--format", "lcov")).isEqualTo(1);
+    assertThat(run("--format", "lcov")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(searched()).as("--format is no setting of the search").isEmpty();
     sarifKeepsTheMostImportantResults();
   }

@@ -212,7 +212,7 @@ class SamplesTest extends ProjectFixture {
     file("a.c", SCANNER.replaceFirst("(?s)static int drain.*", "") + BUFFER);
     file("farkas.yaml", "budget: 300ms\nfiles: {a.c: {functions: {buffer: {samples: samples}}}}\n");
     samples("lorem ipsum");
-    assertThat(run()).as(said()).isEqualTo(1);
+    assertThat(run()).as(said()).isEqualTo(ZERO_WITH_GAPS);
     moveCheckout();
     run();
     assertThat(searched()).isEmpty();

@@ -17,7 +17,7 @@ class CallVerdictsTest extends SequenceFixture {
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
   @InTier(Tier.ALL)
   void whatMoreCallsMayReachStaysOpenAndSaysWhatWasShown(String strategy) throws Exception {
-    assertThat(tests(DEBOUNCE, "debounce", "--strategy", strategy, "--calls=3")).isEqualTo(1);
+    assertThat(tests(DEBOUNCE, "debounce", "--strategy", strategy, "--calls=3")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("debounce")).containsExactly("++count >= 4 true open");
     String text = out.toString().replaceAll("\\s+", " ");
     assertThat(text)
@@ -35,7 +35,7 @@ class CallVerdictsTest extends SequenceFixture {
 
   @Test
   void withoutSequencesNothingChanges() throws Exception {
-    assertThat(tests(DEBOUNCE, "debounce", "--strategy=explore")).isEqualTo(1);
+    assertThat(tests(DEBOUNCE, "debounce", "--strategy=explore")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("debounce")).containsExactly("++count >= 4 true open");
     assertThat(out.toString()).contains("one call, starting as initialised");
     assertThat(unit("debounce").resolve("certificates")).doesNotExist();
@@ -76,7 +76,7 @@ class CallVerdictsTest extends SequenceFixture {
             return x > 0 ? side : 5;
         }
         """;
-    assertThat(tests(text, "flip", "--calls=3")).isEqualTo(1);
+    assertThat(tests(text, "flip", "--calls=3")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("flip"))
         .contains("side == 2 true open")
         .noneMatch(item -> item.endsWith("infeasible"));
@@ -135,7 +135,7 @@ class CallVerdictsTest extends SequenceFixture {
     String text =
         "static int level = 2; int step(int d) { if (level == 1) return 9; if (d > 0) level += 2;"
             + " else level = 0; return 0; }";
-    assertThat(tests(text, "step", "--globals=initial", "--calls=2")).isEqualTo(1);
+    assertThat(tests(text, "step", "--globals=initial", "--calls=2")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("step")).containsExactly("level == 1 true open");
     assertThat(farkas(List.of("certify", unit("step").toString()))).as(said()).isZero();
     assertThat(out.toString())
@@ -159,7 +159,7 @@ class CallVerdictsTest extends SequenceFixture {
             return kept;
         }
         """;
-    assertThat(tests(text, "made", "--calls=2", "--criterion=branch")).isEqualTo(1);
+    assertThat(tests(text, "made", "--calls=2", "--criterion=branch")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("made"))
         .containsExactly("p && p == kept true open", "calls++ == 9 true open");
     assertThat(said().replaceAll("\\s+", " "))

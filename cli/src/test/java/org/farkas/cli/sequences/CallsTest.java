@@ -82,12 +82,12 @@ class CallsTest extends SequenceFixture {
   @Sampled(every = 2)
   void aStateMachineIsDrivenFromItsInitialState(String strategy) throws Exception {
     String[] options = {"--strategy", strategy, "--globals=initial", "--calls=4"};
-    assertThat(tests(STEPS, "step", options)).as(out.toString()).isOne();
+    assertThat(tests(STEPS, "step", options)).as(out.toString()).isEqualTo(ZERO_WITH_GAPS);
     // No bounded number of calls proves that the state is always one of the enumerators.
     assertThat(notCovered("step")).containsExactly("no label of switch (state) matches taken open");
     assertThat(lengths("step").getFirst()).isEqualTo(4);
     assertThat(checkedSuite("step")).contains("step(START)", "step(FAULT)", "step(RESET)");
-    assertThat(tests(STEPS, "step", "--globals=initial", "--calls=2")).isEqualTo(1);
+    assertThat(tests(STEPS, "step", "--globals=initial", "--calls=2")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("step"))
         .contains("faults == 1 true open")
         .noneMatch(item -> item.endsWith("infeasible"));
@@ -179,7 +179,7 @@ class CallsTest extends SequenceFixture {
             return getc(in) == 'x' ? 2 : 3;
         }
         """;
-    assertThat(tests(text, "take")).isEqualTo(1);
+    assertThat(tests(text, "take")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("take")).containsExactly("feof(in) true open");
     assertThat(tests(text, "take", "--calls=2")).as(said()).isZero();
     assertThat(notCovered("take")).isEmpty();

@@ -229,7 +229,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
         """;
     int code = generate(text, "--function", "f", "--budget", "10s", "--strategy", strategy);
     assertThat(notCovered(result("f"))).as(said()).containsExactly("found != opened false open");
-    assertThat(code).isEqualTo(1);
+    assertThat(code).isEqualTo(ZERO_WITH_GAPS);
     assertThat(result("f").get("replayMismatches")).isEmpty();
   }
 }
