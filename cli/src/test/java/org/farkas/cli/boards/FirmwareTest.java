@@ -136,7 +136,8 @@ class FirmwareTest extends ProjectFixture {
 
     assertThat(run(source, "--all", "--deterministic", "--budget", "1s")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(said()).contains("--calls");
-    assertThat(run(source, "--all", "--deterministic", "--budget", "1s", "--calls", "499")).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(run(source, "--all", "--deterministic", "--budget", "1s", "--calls", "499"))
+        .isEqualTo(ZERO_WITH_GAPS);
     assertThat(run(source, "--all", "--deterministic", "--budget", "1s", "--calls", "500"))
         .as(said())
         .isZero();

@@ -56,7 +56,7 @@ class InterfaceCompatibilityTest extends CompatibilityFixture {
   @Test
   void aConfigurationWithEveryKeyGivesTheStoredVerdicts() throws IOException {
     for (String file : List.of("configured/unit.c", "configured/device.c")) {
-      assertThat(farkas("generate", copied(file), "--out", copied("new"))).as(said()).isIn(0, 1);
+      assertThat(farkas("generate", copied(file), "--out", copied("new"))).as(said()).isLessThan(2);
     }
     for (String unit : List.of("scalars", "pointers", "variadic", "enumerated", "stateful")) {
       JsonNode stored = storedResult("configured/out/" + unit);

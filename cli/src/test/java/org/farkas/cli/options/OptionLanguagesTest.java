@@ -96,7 +96,7 @@ class OptionLanguagesTest extends CommandLineFixture {
             "--function=g --range=n=0..9 --length=p=2 --string=s=4 --buffer=b --not-null=q"
                 + " --alias=p,q --globals=initial --wrap --scope=all --minimise=greedy"
                 + " --count-paths")) {
-      assertThat(generateCpp(options)).as(said()).isIn(0, 1);
+      assertThat(generateCpp(options)).as(said()).isLessThan(2);
     }
   }
 }

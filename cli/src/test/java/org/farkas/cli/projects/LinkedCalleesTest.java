@@ -132,7 +132,9 @@ class LinkedCalleesTest extends ProjectFixture {
     file("lib.c", LIBRARY);
     file("a.c", "int mode(void);\nint f(void) { if (mode() == 3) return 1; return 0; }\n");
 
-    assertThat(run("--callees", "real", "--include", "a.c", "--strengthen=off")).as(said()).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(run("--callees", "real", "--include", "a.c", "--strengthen=off"))
+        .as(said())
+        .isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(project().at("/targets/infeasible").asInt()).isZero();
     assertThat(said()).contains("initial");

@@ -130,7 +130,9 @@ class OnePipelineTest extends ProjectFixture {
             }
             """);
 
-    assertThat(run(source, "--all", "--budget=1h", "--total-budget=1s")).as(said()).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(run(source, "--all", "--budget=1h", "--total-budget=1s"))
+        .as(said())
+        .isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(result(output(), "steps").path("interrupted").asBoolean()).isFalse();
   }

@@ -17,7 +17,8 @@ class CallVerdictsTest extends SequenceFixture {
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
   @InTier(Tier.ALL)
   void whatMoreCallsMayReachStaysOpenAndSaysWhatWasShown(String strategy) throws Exception {
-    assertThat(tests(DEBOUNCE, "debounce", "--strategy", strategy, "--calls=3")).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(tests(DEBOUNCE, "debounce", "--strategy", strategy, "--calls=3"))
+        .isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("debounce")).containsExactly("++count >= 4 true open");
     String text = out.toString().replaceAll("\\s+", " ");
     assertThat(text)

@@ -155,7 +155,9 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
       assertThat(generate(text, linked.toArray(String[]::new))).as(said()).isEqualTo(2);
       assertThat(said()).contains("scaled is weak and inline in unit.c", "[defined-twice]");
       Files.writeString(other, "inline __attribute__((" + kind + ")) " + body);
-      assertThat(generate(text, linked.toArray(String[]::new))).as(said()).isEqualTo(ZERO_WITH_GAPS);
+      assertThat(generate(text, linked.toArray(String[]::new)))
+          .as(said())
+          .isEqualTo(ZERO_WITH_GAPS);
       assertThat(said()).contains("dead only if", "not-overridden(scaled)");
     }
     // An inline definition may be one for other files, which the linker would prefer.
