@@ -59,6 +59,8 @@ final class LayerRules {
           "report",
           "job",
           "app",
+          "upgrade",
+          "plugin",
           "cli");
 
   /** Layers that serve every language; they depend only on each other. */
@@ -127,7 +129,11 @@ final class LayerRules {
                   "library.engine",
                   "job.output",
                   "cli.mcp",
-                  "app")));
+                  "app",
+                  "upgrade")));
+
+  /** The entry points, which alone use {@code upgrade}. All other code gets converted folders. */
+  static final Set<String> USERS_OF_UPGRADE = Set.of("cli.OutputFolders", "plugin.PluginMain");
 
   /** The only package that writes to the console and ends the process. */
   static final String CONSOLE_OWNER = "cli";
@@ -152,6 +158,7 @@ final class LayerRules {
                 independentChecker(),
                 independentJavaChecker(),
                 siblingsApart(),
+                upgradeOnlyAtEntryPoints(),
                 vendorsInTheirPackages(),
                 consoleOnlyInCli()));
     int deepest = classes.stream().mapToInt(c -> segments(c).size()).max().orElse(0);
@@ -228,6 +235,16 @@ final class LayerRules {
         });
   }
 
+  /** Only {@link #USERS_OF_UPGRADE} use the conversions of older folders. */
+  ArchRule upgradeOnlyAtEntryPoints() {
+    return dependencies(
+        "use upgrade only at the entry points",
+        (from, to) ->
+            !layer(to).equals("upgrade")
+                || layer(from).equals("upgrade")
+                || USERS_OF_UPGRADE.contains(from.getName().substring(root.length() + 1)));
+  }
+
   /** Third-party types only where {@link #VENDORS} says. */
   ArchRule vendorsInTheirPackages() {
     return dependencies(
@@ -256,7 +273,7 @@ final class LayerRules {
         .and(
             describe(
                 "are not the Maven plugin's program",
-                c -> !c.getName().equals(root + ".app.plugin.PluginMain")))
+                c -> !c.getName().equals(root + ".plugin.PluginMain")))
         .should()
         .accessTargetWhere(
             describe("is System.out, System.err, exit or halt", LayerRules::touchesTheProcess));

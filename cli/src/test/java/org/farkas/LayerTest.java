@@ -99,6 +99,13 @@ class LayerTest {
   }
 
   @Test
+  void aUseOfUpgradeOutsideTheEntryPointsIsNoticed() {
+    assertThat(violations(rules().upgradeOnlyAtEntryPoints()))
+        .contains("cli.UsesUpgrade.step")
+        .doesNotContain("cli.OutputFolders.step");
+  }
+
+  @Test
   void aThirdPartyTypeOutsideItsPackageIsNoticed() {
     assertThat(violations(rules().vendorsInTheirPackages()))
         .contains("base.UsesVendor")

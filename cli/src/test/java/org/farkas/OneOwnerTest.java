@@ -200,6 +200,7 @@ class OneOwnerTest {
             "OwnedFiles",
             "BuildWorkspace",
             "CLibrary",
+            "FolderCopy",
             "PathsFile",
             "ProgramExport",
             "Shipment",

@@ -90,7 +90,7 @@ final class CheckCommand extends Subcommand {
     }
     Path out = CodeUnderTest.of(file, given).configuration().settings().get(Options.OUT);
     if (new CommittedFolder(out).exists()) {
-      return check(session, out, path, given, true);
+      return new OutputFolders(session).reading(out, it -> check(session, it, path, given, true));
     } else if (!Files.exists(out.resolve(ProjectJson.FILE_NAME))) {
       session
           .console()

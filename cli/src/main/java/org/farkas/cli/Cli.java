@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
@@ -109,21 +110,36 @@ public final class Cli {
         return ExitStatus.DECIDED;
       }
       Platform.current().requireSupported();
-      ExitStatus restored =
-          switch (chosen.getCommandSpec().userObject()) {
-            case ReportCommand it ->
-                CheckCommand.restore(session, Values.path(it.results.folder), true);
-            case ExplainCommand it ->
-                CheckCommand.restore(session, Values.path(it.results.folder), true);
-            case RunCommand it -> CheckCommand.restore(session, Values.path(it.folder), true);
-            case ReplayCommand it -> CheckCommand.restore(session, Values.path(it.folder), true);
-            case CertifyCommand it -> CheckCommand.restore(session, Values.path(it.folder), false);
-            default -> ExitStatus.DECIDED;
-          };
-      return restored.and(call(chosen));
+      return switch (chosen.getCommandSpec().userObject()) {
+        case ReportCommand it ->
+            onResults(session, chosen, it.results.folder, path -> it.results.folder = path);
+        case ExplainCommand it ->
+            onResults(session, chosen, it.results.folder, path -> it.results.folder = path);
+        case RunCommand it -> onResults(session, chosen, it.folder, path -> it.folder = path);
+        case ReplayCommand it -> onResults(session, chosen, it.folder, path -> it.folder = path);
+        case CertifyCommand it -> onResults(session, chosen, it.folder, path -> it.folder = path);
+        default -> call(chosen);
+      };
     } catch (CommandLine.ParameterException e) {
       throw DiagnosticException.user("bad-option", message(e), advice(e));
     }
+  }
+
+  /**
+   * Runs a command that reads results, which are first made if the folder lacks them.
+   *
+   * @param redirect gives the command the folder that it must use
+   */
+  private static ExitStatus onResults(
+      Session session, CommandLine chosen, String folder, Consumer<String> redirect) {
+    boolean current = !(chosen.getCommandSpec().userObject() instanceof CertifyCommand);
+    return new OutputFolders(session)
+        .reading(
+            Values.path(folder),
+            path -> {
+              redirect.accept(path.toString());
+              return CheckCommand.restore(session, path, current).and(call(chosen));
+            });
   }
 
   private static ExitStatus call(CommandLine chosen) {

@@ -57,6 +57,7 @@ final class GenerateCommand extends Subcommand {
     /** A project run also applies the options that earlier runs have stored. */
     ExitStatus runWithStoredOptions(Session session) {
       CodeUnderTest typed = CodeUnderTest.of(file, given);
+      new OutputFolders(session).openToWrite(typed.configuration().settings().get(Options.OUT));
       Optional<StoredOptions> found =
           typed.isProject(session)
               ? StoredOptions.of(typed.configuration().settings())
@@ -79,6 +80,10 @@ final class GenerateCommand extends Subcommand {
     }
 
     private static ExitStatus run(Session session, CodeUnderTest code) {
+      return new OutputFolders(session).readingInputs(code, it -> runLocked(session, it));
+    }
+
+    private static ExitStatus runLocked(Session session, CodeUnderTest code) {
       TerminalConsole console = session.console();
       code.configuration()
           .file()

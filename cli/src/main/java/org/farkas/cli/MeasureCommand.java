@@ -1,7 +1,9 @@
 package org.farkas.cli;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.farkas.app.committed.CommittedFolder;
 import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
@@ -69,7 +71,17 @@ final class MeasureCommand extends Subcommand {
 
   @Override
   ExitStatus call() {
-    return new GenerateCommand.Line(file, OptionSpecs.given(options).overriddenBy(MEASURING))
-        .run(session);
+    Settings given = OptionSpecs.given(options).overriddenBy(MEASURING);
+    Path out = CodeUnderTest.of(file, given).configuration().settings().get(Options.OUT);
+    OutputFolders folders = new OutputFolders(session);
+    if (!new CommittedFolder(out).exists()) {
+      folders.openToWrite(out);
+    }
+    return folders.reading(
+        out,
+        it -> {
+          Settings in = new Settings(List.of(new Setting(Options.OUT, it.toString())));
+          return new GenerateCommand.Line(file, given.overriddenBy(in)).run(session);
+        });
   }
 }

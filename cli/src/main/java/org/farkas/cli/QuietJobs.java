@@ -92,6 +92,17 @@ record QuietJobs(Session session, FileArguments project, Settings given) impleme
   }
 
   @Override
+  public void read(Path out, Consumer<Path> reader) {
+    new OutputFolders(session)
+        .reading(
+            out,
+            it -> {
+              reader.accept(it);
+              return it;
+            });
+  }
+
+  @Override
   public ReportJob reports(Path out) {
     return new ReportJob(
         out, Optional.empty(), ResultArguments.languages(session, true), session.console());

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
+import org.farkas.base.ProjectFiles;
 import org.farkas.job.CrashReport;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
@@ -40,6 +42,9 @@ public final class TerminalConsole implements UserInterface {
   /** By the text of an error, the units that it has stopped. */
   private final Map<String, SequencedSet<String>> errors = new LinkedHashMap<>();
 
+  /** By the text of a temporary copy's path, that of the folder that the user knows. */
+  private Map<String, String> originals = new ConcurrentHashMap<>();
+
   private Consumer<String> statuses = _ -> {};
   private Optional<Diagnostic> firstError = Optional.empty();
   private boolean anySummary;
@@ -60,6 +65,7 @@ public final class TerminalConsole implements UserInterface {
     TerminalConsole quiet =
         new TerminalConsole(new PrintWriter(Writer.nullWriter()), err, Style.PLAIN, arguments);
     quiet.nested = true;
+    quiet.originals = originals;
     return quiet;
   }
 
@@ -74,6 +80,22 @@ public final class TerminalConsole implements UserInterface {
   /** The first error that it has been told of. */
   synchronized Optional<Diagnostic> firstError() {
     return firstError;
+  }
+
+  /** Lets messages name a folder in place of its temporary copy, which lies beside it. */
+  void rename(Path copy, Path original) {
+    originals.put(copy.toString(), original.toString());
+    originals.put(
+        String.valueOf(copy.getFileName()),
+        String.valueOf(ProjectFiles.real(original).getFileName()));
+  }
+
+  private String shown(String text) {
+    String result = text;
+    for (String copy : originals.keySet().stream().sorted().toList()) {
+      result = result.replace(copy, originals.get(copy));
+    }
+    return result;
   }
 
   void listAllFindings(boolean all) {
@@ -149,7 +171,7 @@ public final class TerminalConsole implements UserInterface {
 
   private synchronized void problem(String prefix, String severity, Diagnostic diagnostic) {
     display.clear();
-    err.println("farkas: " + prefix + diagnostic.printed(severity));
+    err.println(shown("farkas: " + prefix + diagnostic.printed(severity)));
     err.flush();
   }
 
@@ -159,7 +181,7 @@ public final class TerminalConsole implements UserInterface {
       return;
     }
     display.clear();
-    err.println("farkas: note: " + text);
+    err.println("farkas: note: " + shown(text));
     err.flush();
   }
 
@@ -183,7 +205,7 @@ public final class TerminalConsole implements UserInterface {
 
   synchronized void print(String text) {
     display.clear();
-    out.print(text);
+    out.print(shown(text));
     out.flush();
   }
 }

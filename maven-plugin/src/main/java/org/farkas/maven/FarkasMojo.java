@@ -190,7 +190,7 @@ abstract class FarkasMojo extends AbstractMojo {
     return true;
   }
 
-  /** The form that {@code org.farkas.app.plugin.PluginRequest} reads. */
+  /** The form that {@code org.farkas.plugin.PluginRequest} reads. */
   private Properties request()
       throws DependencyResolutionRequiredException, IOException, MojoFailureException {
     Properties request = new Properties();
@@ -262,7 +262,7 @@ abstract class FarkasMojo extends AbstractMojo {
             "-Dstdout.encoding=UTF-8",
             "-cp",
             classPath,
-            "org.farkas.app.plugin.PluginMain");
+            "org.farkas.plugin.PluginMain");
     Process farkas = command.directory(root).redirectErrorStream(true).start();
     try (BufferedReader output =
         new BufferedReader(new InputStreamReader(farkas.getInputStream(), UTF_8))) {

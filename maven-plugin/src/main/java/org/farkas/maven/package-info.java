@@ -1,4 +1,4 @@
-/** The Maven goals. They describe the project to {@code org.farkas.app.plugin.PluginMain}. */
+/** The Maven goals. They describe the project to {@code org.farkas.plugin.PluginMain}. */
 @NullMarked
 package org.farkas.maven;
 

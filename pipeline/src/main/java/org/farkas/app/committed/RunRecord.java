@@ -44,7 +44,8 @@ public record RunRecord(
   /** Stands for a shell command, which may hold secrets, and which no later run may use. */
   private static final String COMMAND = "COMMAND";
 
-  private static final int FORMAT = 1;
+  /** It stands for the formats of the whole output folder, and rises with each conversion. */
+  public static final int FORMAT = 2;
 
   /** Options that say what is tested and how it is built, besides all those about inputs. */
   private static final List<Option<?>> OF_SUITES =

@@ -2,6 +2,7 @@ package org.farkas.app.questions;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.farkas.app.report.ReportJob;
 import org.farkas.job.options.Settings;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.NullMarked;
 public interface Jobs {
   /** Runs {@code check}, or {@code generate} if the settings allow searches. */
   void run(Path out, Settings settings);
+
+  /** Gives a reader an output folder in today's formats, and changes no committed file. */
+  void read(Path out, Consumer<Path> reader);
 
   ReportJob reports(Path out);
 

@@ -109,7 +109,7 @@ record LineSearch(OpenProject project, Path file, int line, Jobs jobs) {
     if (!project.isJava) {
       options.put(Options.LIBRARY, "off");
     }
-    try (OutputCopy copy = new OutputCopy(project.out, false)) {
+    try (OutputCopy copy = new OutputCopy(project.out, false, jobs)) {
       return project.run(copy, file, criterion, options, jobs);
     }
   }

@@ -186,7 +186,7 @@ public final class OpenProject {
     List<Object> key = List.of(file, criterion);
     FileResults found = results.get(key);
     if (found == null) {
-      try (OutputCopy copy = new OutputCopy(out, true)) {
+      try (OutputCopy copy = new OutputCopy(out, true, jobs)) {
         found = run(copy, file, criterion, Map.of(Options.ONLY_CHECK, "true"), jobs);
       }
     }
@@ -200,7 +200,7 @@ public final class OpenProject {
   /** Runs a job for one file, with the options of the committed suites. */
   FileResults run(
       OutputCopy copy, Path file, String criterion, Map<Option<?>, String> more, Jobs jobs) {
-    CommittedFolder committed = new CommittedFolder(out);
+    CommittedFolder committed = new CommittedFolder(copy.path());
     Settings stored = committed.exists() ? committed.settings() : Settings.NONE;
     Settings known = configured.overriddenBy(stored);
     Map<Option<?>, String> values = new LinkedHashMap<>(more);

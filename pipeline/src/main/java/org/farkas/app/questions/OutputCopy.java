@@ -21,20 +21,21 @@ final class OutputCopy implements AutoCloseable {
   private final ScratchFolder folder;
 
   /** Without results, it is as in a fresh clone, so a job searches for open targets again. */
-  OutputCopy(Path out, boolean withResults) {
+  OutputCopy(Path out, boolean withResults, Jobs jobs) {
     this.folder = ScratchFolder.createIn(out.resolveSibling(""));
     try {
-      new CommittedFolder(out)
-          .copyTo(
-              path(),
-              it ->
-                  withResults
-                      || !(it.startsWith(out.resolve(ResultFolders.MODULES))
-                          || RESULTS.contains(String.valueOf(it.getFileName()))));
+      jobs.read(
+          out,
+          it -> new CommittedFolder(it).copyTo(path(), file -> withResults || !isResult(it, file)));
     } catch (RuntimeException e) {
       close();
       throw e;
     }
+  }
+
+  private static boolean isResult(Path out, Path file) {
+    return file.startsWith(out.resolve(ResultFolders.MODULES))
+        || RESULTS.contains(String.valueOf(file.getFileName()));
   }
 
   Path path() {

@@ -129,7 +129,7 @@ record TestJudge(OpenProject project, Path file, Jobs jobs) {
   }
 
   private FileResults run(Suite suite, String criterion) {
-    try (OutputCopy copy = new OutputCopy(project.out, true)) {
+    try (OutputCopy copy = new OutputCopy(project.out, true, jobs)) {
       suite.writeTo(copy.path());
       return project.run(
           copy,

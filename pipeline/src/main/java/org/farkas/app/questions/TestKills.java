@@ -53,7 +53,7 @@ record TestKills(OpenProject project, Path file, Jobs jobs) {
 
   private Map<List<Object>, Mutant> killed(Suite suite, Predicate<Mutant> wanted) {
     Map<List<Object>, Mutant> killed = new LinkedHashMap<>();
-    try (OutputCopy copy = new OutputCopy(project.out, true)) {
+    try (OutputCopy copy = new OutputCopy(project.out, true, jobs)) {
       suite.writeTo(copy.path());
       jobs.kills(copy.path(), suite.path(), file, wanted).forEach(it -> killed.put(key(it), it));
     }

@@ -1,4 +1,4 @@
-package org.farkas.app.plugin;
+package org.farkas.plugin;
 
 import java.io.PrintStream;
 import java.nio.file.Path;

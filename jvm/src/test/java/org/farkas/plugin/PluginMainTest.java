@@ -1,4 +1,4 @@
-package org.farkas.app.plugin;
+package org.farkas.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

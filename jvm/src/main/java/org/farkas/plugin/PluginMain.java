@@ -1,4 +1,4 @@
-package org.farkas.app.plugin;
+package org.farkas.plugin;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +23,8 @@ import org.farkas.job.output.OutputLock;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.console.ProjectSummary;
 import org.farkas.report.console.Style;
+import org.farkas.upgrade.Upgrade;
+import org.farkas.upgrade.jvm.JavaSteps;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -48,6 +50,8 @@ public final class PluginMain {
   }
 
   static ExitStatus run(PluginRequest request, Path root, BuildLog log) {
+    new Upgrade(JavaSteps.all(), log, Budget.ofMillis(Long.MAX_VALUE))
+        .inPlace(configuration(request.settings(), root).settings().get(Options.OUT));
     RunConfiguration configuration = withStoredOptions(request.settings(), root, log);
     Settings settings = configuration.settings();
     JavaInput input = JavaSettings.input(Optional.of(root), settings).builtAs(request.build(root));

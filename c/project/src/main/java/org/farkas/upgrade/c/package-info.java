@@ -1,0 +1,2 @@
+/** Converts what earlier releases stored for C and C++. */
+package org.farkas.upgrade.c;

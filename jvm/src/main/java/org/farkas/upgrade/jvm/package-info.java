@@ -1,0 +1,2 @@
+/** Converts what earlier releases stored for Java. */
+package org.farkas.upgrade.jvm;
