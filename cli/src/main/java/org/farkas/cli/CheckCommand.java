@@ -40,6 +40,7 @@ final class CheckCommand extends Subcommand {
           Options.REQUIREMENTS,
           Options.FORMAT,
           Options.OUT,
+          Options.CLASS,
           Options.INCLUDE,
           Options.EXCLUDE,
           Options.BUILD,
@@ -59,7 +60,6 @@ final class CheckCommand extends Subcommand {
           Options.SEEDS,
           Options.FUNCTION,
           Options.ALL,
-          Options.CLASS,
           Options.SPARK,
           Options.SPARK_CONF);
 

@@ -55,7 +55,7 @@ record CodeUnderTest(Optional<Path> path, boolean isJava, RunConfiguration confi
 
   /** Whether each file or class gets a suite that later runs keep. */
   boolean isProject(Session session) {
-    return isJava ? javaInput().isProject() : !cOptions(session).choosesFunctions();
+    return isJava || !cOptions(session).choosesFunctions();
   }
 
   JavaInput javaInput() {

@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,9 +67,9 @@ final class GenerateCommand extends Subcommand {
         return run(session, typed);
       }
       StoredOptions stored = found.get();
-      CodeUnderTest code =
-          CodeUnderTest.of(file, stored.under(given, file.path(), typed.language()));
-      stored.requireUsable(code.configuration().settings(), file.path());
+      Path path = typed.path().orElse(Path.of(""));
+      CodeUnderTest code = CodeUnderTest.of(file, stored.under(given, path, typed.language()));
+      stored.requireUsable(code.configuration().settings(), path);
       List<String> flags = code.isJava() ? List.of() : StoredFlags.unlessGiven(stored, session);
       stored.announce(given, code.configuration(), flags, session.console()::note);
       StoredFlags.noteReplaced(stored, session);

@@ -17,7 +17,7 @@ import org.farkas.report.console.ProjectSummary;
 import org.farkas.report.json.ProjectJson;
 import org.jspecify.annotations.NullMarked;
 
-/** {@code farkas generate} for Java: runs a project or a single class. */
+/** {@code farkas generate} for Java. */
 @NullMarked
 final class JavaCommand {
   private final Session session;
@@ -39,15 +39,14 @@ final class JavaCommand {
     Settings settings = configuration.settings();
     // Tasks get the options of farkas.yaml as arguments, so they need not read it.
     RunConfiguration forTasks = new RunConfiguration(settings, Settings.NONE, Optional.empty());
-    Optional<Supplier<Cluster>> cluster =
-        input.isProject() ? SparkArguments.cluster(forTasks, console) : Optional.empty();
+    Optional<Supplier<Cluster>> cluster = SparkArguments.cluster(forTasks, console);
     console.listAllFindings(settings.get(Options.ALL_FINDINGS));
     JavaJob.Result result =
         JavaJob.generate(input, configuration, cluster, console, session.budget());
-    if (input.isProject()) {
-      printSummary(result.outcome(), settings.get(Options.OUT), startNanos);
+    if (result.detailed()) {
+      console.print(ProjectSummary.afterDetails(result.outcome().report(), console.style()));
     } else {
-      console.unitsDone(result.outcome());
+      printSummary(result.outcome(), settings.get(Options.OUT), startNanos);
     }
     console.print(result.installation());
     return result.status();

@@ -8,13 +8,13 @@ import org.farkas.base.ProjectFiles;
 /**
  * The peak of the resident memory of this process and its living descendants, as Linux counts it.
  */
-final class PeakMemory {
+public final class PeakMemory {
   private PeakMemory() {}
 
   /**
    * The sum of the single peaks: an upper bound of the tree's. 0 where Linux' procfs is missing.
    */
-  static long bytes() {
+  public static long bytes() {
     ProcessHandle self = ProcessHandle.current();
     return Stream.concat(Stream.of(self), self.descendants())
         .mapToLong(process -> peak(Path.of("/proc", String.valueOf(process.pid()), "status")))

@@ -18,11 +18,12 @@ public final class ClassList {
   public static String of(JavaInput input, Consumer<String> notes) {
     StringBuilder text = new StringBuilder();
     try (JavaCode code = new JavaCode(input, JavaCode.BuildUse.PREFERRED, notes)) {
+      code.requireNamed(_ -> true);
       SequencedMap<String, List<Goal>> rows = new LinkedHashMap<>();
       for (JavaCode.Entry each : code.classes()) {
         for (Goal goal : new ClassUnit(each.classPath(), each.name()).goals()) {
           rows.computeIfAbsent(
-                  input.isProject() ? each.name() : goal.method().title(), _ -> new ArrayList<>())
+                  input.isFiltered() ? goal.method().title() : each.name(), _ -> new ArrayList<>())
               .add(goal);
         }
       }
@@ -33,7 +34,7 @@ public final class ClassList {
               + "s  %8s  %17s\n";
       text.append(
           format.formatted(
-              input.isProject() ? "class" : "method", "branches", "exceptional exits"));
+              input.isFiltered() ? "method" : "class", "branches", "exceptional exits"));
       rows.forEach(
           (name, goals) ->
               text.append(

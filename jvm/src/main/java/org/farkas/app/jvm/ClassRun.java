@@ -2,6 +2,7 @@ package org.farkas.app.jvm;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
@@ -10,6 +11,7 @@ import org.farkas.app.jvm.existing.ProjectTests;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.app.jvm.kept.KeptClass;
+import org.farkas.app.jvm.queue.OpenSearch;
 import org.farkas.app.jvm.queue.QueuedSearch;
 import org.farkas.base.Activity;
 import org.farkas.base.Budget;
@@ -19,7 +21,6 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Target;
 import org.farkas.job.ExitStatus;
-import org.farkas.job.UnitPipeline;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -57,6 +58,7 @@ final class ClassRun {
   private final ProjectOptions project;
   private final UserInterface user;
   private final Path folder;
+  private final ClassResults results;
 
   final Deductions deductions = new Deductions();
 
@@ -86,6 +88,7 @@ final class ClassRun {
     this.project = project;
     this.user = user;
     this.folder = options.out().resolve(entry.name());
+    this.results = new ClassResults(code.root(), folder, options.criterion(), user, isNamed());
   }
 
   Optional<State> stored() {
@@ -118,7 +121,8 @@ final class ClassRun {
   /** A stored suite stays as it is. The next run that generates writes its result again. */
   Project.Done measure(OpenClass subject, QueuedFile time) {
     ClassSubject measured = new ClassSubject(code, subject, options, user, Optional.empty());
-    ModuleReport module = measured.summary(write(measured, time.whole(), 0));
+    ModuleReport module =
+        measured.summary(results.write(subject, measured, time.whole(), 0), "", List.of());
     store(new State(stored().map(State::fingerprint).orElse(""), "", module));
     return new Project.Done(Optional.of(module), ExitStatus.DECIDED);
   }
@@ -151,7 +155,7 @@ final class ClassRun {
    */
   Project.Done run(
       Supplier<OpenClass> subject, String fingerprint, boolean sameCode, QueuedFile time) {
-    boolean postponed = time.mayWait() && entry.isMinor() && !isRichInTime(time);
+    boolean postponed = time.mayWait() && !isNamed() && entry.isMinor() && !isRichInTime(time);
     if (postponed) {
       time.swept();
     }
@@ -172,6 +176,11 @@ final class ClassRun {
                 return time.call(Rank.SWEEP, attempt::deliver);
               });
     }
+  }
+
+  /** A class that the user names gets the whole of {@code --budget}, also of its default. */
+  private boolean isNamed() {
+    return code.input().isFiltered();
   }
 
   /** Otherwise a minor class waits for the time that all others leave. */
@@ -202,6 +211,7 @@ final class ClassRun {
       this.subject = subject;
       this.fingerprint = fingerprint;
       this.time = time;
+      long startNanos = System.nanoTime();
       int functions =
           Math.max(entry.methods(), subject.goals().targets().cardinality() / TARGETS_PER_METHOD);
       long byDefault =
@@ -211,7 +221,9 @@ final class ClassRun {
       this.budgetMillis =
           Math.min(
               options.work().budgetMillis(),
-              Math.max(MIN_SEARCH_MILLIS, time.shareMillis().orElse(byDefault)));
+              Math.max(
+                  MIN_SEARCH_MILLIS,
+                  time.shareMillis().orElse(isNamed() ? Long.MAX_VALUE : byDefault)));
       // What committed tests earn must not depend on the time that is left.
       trialMillis =
           project.deterministic() ? Long.MAX_VALUE : time.shareMillis().orElse(Long.MAX_VALUE);
@@ -242,6 +254,7 @@ final class ClassRun {
                 ? Optional.of(queued(subject, searched, time, budgetMillis))
                 : Optional.empty();
       }
+      results.addTime(System.nanoTime() - startNanos);
     }
 
     Project.Done deliver() {
@@ -250,8 +263,9 @@ final class ClassRun {
       }
       try (var _ = Activity.CLASS.start()) {
         search.ifPresent(searched::takeTestsOf);
+        search.ifPresent(it -> results.addTime(it.wallNanos()));
         kept.limitTrials(time.whole().slice(trialMillis));
-        Report report = write(searched, time.whole(), budgetMillis);
+        Report report = results.write(subject, searched, time.whole(), budgetMillis);
         return new Project.Done(
             Optional.of(
                 stored(
@@ -280,25 +294,35 @@ final class ClassRun {
     JavaOptions.coverage(options.criterion())
         .targets(model, model.functionNames())
         .forEach(it -> goals.put(it, model.goalOf(it)));
+    boolean uninterrupted =
+        isNamed() && time.shareMillis().orElse(Long.MAX_VALUE) / 2 >= options.work().budgetMillis();
+    boolean fixed = options.hasFixedBudget() || uninterrupted;
+    OpenSearch open = searched.open(user.warningOfFailures(entry.name(), Progress.NONE));
     QueuedSearch search =
         new QueuedSearch(
-            searched.open(user.warningOfFailures(entry.name(), Progress.NONE)),
+            open,
             time,
             new QueuedSearch.Plan(
                 entry.name(),
                 code.shared.startsOf(entry.classPath(), entry.platform(), project.cores()),
                 goals,
-                options.hasFixedBudget() && time.shareMillis().isPresent()
+                fixed && time.shareMillis().isPresent()
                     ? options.work().budgetMillis()
                     : budgetMillis,
-                options.hasFixedBudget(),
-                project.deterministic(),
+                fixed,
+                uninterrupted,
+                project.deterministic() || uninterrupted,
                 options.install() ? 2 : 1),
-            running -> {
-              if (running) {
-                user.status(entry.name(), time.status("searching " + entry.name()));
-              } else {
+            slice -> {
+              if (slice.isEmpty()) {
                 user.finished(entry.name());
+              } else if (uninterrupted) {
+                open.search()
+                    .reportTo(
+                        user.warningOfFailures(
+                            entry.name(), user.progress(entry.name(), slice.get())));
+              } else {
+                user.status(entry.name(), time.status("searching " + entry.name()));
               }
             });
     user.finished(entry.source().toString());
@@ -334,7 +358,12 @@ final class ClassRun {
     deductions.applyTo(kept.drop(deductions.dropped()));
     ClassSubject revised = subjectOf(subject, kept, files, true);
     return stored(
-        subject, revised, write(revised, whole, MIN_SEARCH_MILLIS), kept, files, fingerprint);
+        subject,
+        revised,
+        results.write(subject, revised, whole, MIN_SEARCH_MILLIS),
+        kept,
+        files,
+        fingerprint);
   }
 
   /** Without a fingerprint, the next run searches again. */
@@ -372,12 +401,9 @@ final class ClassRun {
         .anyMatch(file -> !RecordJson.tree(file).has("checked"));
   }
 
-  private Report write(ClassSubject subject, Budget whole, long searchMillis) {
-    try (UnitPipeline.Passage alone = new UnitPipeline(1).enter()) {
-      return subject.folder().run(alone, whole, searchMillis).report();
-    } finally {
-      user.finished(entry.name());
-    }
+  /** Prints the detailed summary of its latest results, if it has any. */
+  void showDetails() {
+    results.show();
   }
 
   private void store(State state) {

@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,12 +18,8 @@ import org.farkas.app.jvm.queue.SuiteTimes;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
-import org.farkas.criteria.Criterion;
-import org.farkas.criteria.Scope;
 import org.farkas.evolve.Evaluation;
-import org.farkas.job.JobOptions;
-import org.farkas.job.Subject;
-import org.farkas.job.UnitFolder;
+import org.farkas.job.Subject.Unit;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
@@ -48,19 +43,17 @@ import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.suite.Additions;
 import org.farkas.jvm.suite.SuiteBuilder;
 import org.farkas.jvm.trial.Suite;
-import org.farkas.model.DecisionModel;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.model.SourceFunction;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.schedule.Progress;
-import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 
-/** A Java class in the shared pipeline. The whole class is one unit. */
+/** Makes the suite and the verdicts of a Java class from its search and its committed tests. */
 @NullMarked
-final class ClassSubject implements Subject, JobOptions {
+final class ClassSubject {
   /** The counted work of a check for the proofs that are not committed. */
   private static final long CHECK_PROOF_MILLIS = 20_000;
 
@@ -89,7 +82,7 @@ final class ClassSubject implements Subject, JobOptions {
   private Optional<QueuedSearch> queued = Optional.empty();
 
   /**
-   * The committed tests of a class in a project run.
+   * The committed tests of a class. A measurement has none.
    *
    * @param files what its folder is to hold if the run writes no suite
    * @param searched whether an earlier run has searched for what they miss
@@ -112,15 +105,6 @@ final class ClassSubject implements Subject, JobOptions {
     this.options = options;
     this.user = user;
     this.committed = committed;
-  }
-
-  UnitFolder folder() {
-    return new UnitFolder(this, subject.unit().name(), user);
-  }
-
-  @Override
-  public ModuleReport summary(Report report) {
-    return summary(report, "", List.of());
   }
 
   ModuleReport summary(Report report, String suite, List<ModuleReport.Change> changes) {
@@ -178,8 +162,8 @@ final class ClassSubject implements Subject, JobOptions {
     }
   }
 
-  @Override
-  public UnitOutcome search(Unit unit) {
+  /** Decides the targets in the ledger of the unit. */
+  UnitOutcome outcome(Unit unit) {
     Work work = unit.allowed(work());
     if (!needsSearch()) {
       OpenReason reason =
@@ -199,26 +183,9 @@ final class ClassSubject implements Subject, JobOptions {
           List.of(),
           checks() ? CHECK_PROOF_MILLIS : SuiteTimes.of(work.budgetMillis(), 0, 0).proofMillis());
     }
-    if (queued.isPresent()) {
-      SuiteTimes times = queued.get().times(subject.deliveryMillis());
-      return suite(
-          unit,
-          queued.get().open(),
-          queued.get().finish(budget(unit, times.finishMillis())),
-          times);
-    }
-    try (OpenSearch open = open(user.warningOfFailures(unit.function(), Progress.NONE))) {
-      Budget budget = work.budget(unit.whole());
-      open.search()
-          .reportTo(
-              user.warningOfFailures(unit.function(), user.progress(unit.function(), budget)));
-      Map<Integer, Evaluation<Candidate>> archive = open.run(budget);
-      return suite(
-          unit,
-          open,
-          archive,
-          SuiteTimes.of(work.budgetMillis(), budget.elapsedMillis(), subject.deliveryMillis()));
-    }
+    QueuedSearch search = queued.orElseThrow();
+    SuiteTimes times = search.times(subject.deliveryMillis());
+    return suite(unit, search.open(), search.finish(budget(unit, times.finishMillis())), times);
   }
 
   private Budget budget(Unit unit, long millis) {
@@ -251,7 +218,7 @@ final class ClassSubject implements Subject, JobOptions {
             budget(unit, times.shrinkMillis()),
             strengthening(unit, times));
 
-    if (committed.isPresent() && !unit.whole().cancelled()) {
+    if (!unit.whole().cancelled()) {
       SuitePolicy.reportUnpolished(builder.unpolished(), user::note);
     }
     List<String> notes = new ArrayList<>(builder.notes());
@@ -339,9 +306,6 @@ final class ClassSubject implements Subject, JobOptions {
   private Suite merged(
       Unit unit, Suite found, Map<String, Additions.Origin> origins, List<OutputFile> files) {
     if (committed.isEmpty()) {
-      found
-          .sources()
-          .forEach((path, text) -> files.add(OutputFile.text("tests/" + path, text, true)));
       return found;
     }
     KeptClass tests = committed.get().tests();
@@ -396,7 +360,7 @@ final class ClassSubject implements Subject, JobOptions {
             file().toString(),
             subject.unit().hash(),
             unit.function(),
-            criterion().name(),
+            options.criterion().name(),
             options.strategy().name(),
             work().seed(),
             Optional.empty(),
@@ -414,7 +378,7 @@ final class ClassSubject implements Subject, JobOptions {
                 StoredClass.of(
                     code.input(),
                     unit.function(),
-                    criterion(),
+                    options.criterion(),
                     subject.launcher().platform().junit(),
                     unit.folder().path()));
     List<OutputFile> files = new ArrayList<>();
@@ -467,68 +431,15 @@ final class ClassSubject implements Subject, JobOptions {
     return certificates;
   }
 
-  @Override
-  public DecisionModel model() {
-    return subject.model();
-  }
-
-  @Override
-  public Optional<ExistingCoverage> existing() {
-    return subject.gap().map(ClassGap::coverage);
-  }
-
-  @Override
-  public boolean onlyMeasures() {
+  boolean onlyMeasures() {
     return subject.gap().filter(ClassGap::onlyMeasured).isPresent();
   }
 
-  @Override
-  public Path root() {
-    return Files.exists(code.root().resolve(file())) ? code.root() : Path.of("");
-  }
-
-  @Override
-  public Collection<String> callees(String function) {
-    return function.equals(subject.unit().name()) ? subject.model().functionNames() : List.of();
-  }
-
-  @Override
-  public JobOptions options(String function) {
-    return this;
-  }
-
-  @Override
-  public Path file() {
+  private Path file() {
     return subject.model().file();
   }
 
-  @Override
-  public String origin(Path folder) {
-    return "class";
-  }
-
-  @Override
-  public Scope scope() {
-    return Scope.ALL;
-  }
-
-  @Override
-  public Criterion criterion() {
-    return options.criterion();
-  }
-
-  @Override
-  public Work work() {
+  private Work work() {
     return options.work();
-  }
-
-  @Override
-  public Path out() {
-    return options.out();
-  }
-
-  @Override
-  public boolean force() {
-    return options.force() || committed.isPresent() || onlyMeasures();
   }
 }

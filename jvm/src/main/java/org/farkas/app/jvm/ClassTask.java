@@ -27,7 +27,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A Java class as a task of a campaign. The driver has built it, so executors need no build tool.
  *
- * @param path the project on the driver
+ * @param path the project on the driver; empty if the class came from the class path
+ * @param root the folder on the driver from which {@code source} starts
+ * @param classNames those of {@code --class}
  * @param given the class path that the user gave, which is only recorded
  * @param classPath on the driver, with all dependencies
  * @param sameCode whether its stored suite was made for this code
@@ -35,6 +37,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ClassTask(
     String path,
+    String root,
+    List<String> classNames,
     List<String> given,
     String name,
     List<String> classPath,
@@ -50,7 +54,9 @@ public record ClassTask(
     List<Path> classPath = entry.classPath().entries().stream().map(ProjectFiles::real).toList();
     ClassTask task =
         new ClassTask(
-            recorded(code.input().path().orElseThrow()),
+            code.input().path().map(ClassTask::recorded).orElse(""),
+            recorded(code.root()),
+            code.input().classNames(),
             code.input().classPath().stream().map(ClassTask::recorded).toList(),
             entry.name(),
             classPath.stream().map(Path::toString).toList(),
@@ -89,7 +95,9 @@ public record ClassTask(
             each.startsWith("~/") ? StoredClass.HOME.resolve(each.substring(2)) : place.of(each);
     JavaInput input =
         new JavaInput(
-            Optional.of(here.apply(path)), Optional.empty(), given.stream().map(here).toList());
+            Optional.of(path).filter(it -> !it.isEmpty()).map(here),
+            classNames,
+            given.stream().map(here).toList());
     JavaCode.Entry entry =
         new JavaCode.Entry(
             name,
@@ -97,7 +105,7 @@ public record ClassTask(
             Path.of(source),
             methods,
             new TestPlatform(framework, Jdk.find(jdkRelease), settings));
-    try (JavaCode code = new JavaCode(input, entry)) {
+    try (JavaCode code = new JavaCode(input, here.apply(root), entry)) {
       ClassRun run = new ClassRun(code, entry, options, project, place.user());
       return run.run(run::open, fingerprint, sameCode, place.file(project)).report().orElseThrow();
     }

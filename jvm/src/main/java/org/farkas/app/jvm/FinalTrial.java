@@ -39,12 +39,12 @@ final class FinalTrial {
 
   /** Returns, for the modules that need it, what each suite would do outside the sandbox. */
   static Map<String, Set<SideEffect>> run(
-      List<? extends DeliveredClass> classes,
-      Predicate<DeliveredClass> needsEffects,
+      List<ProjectClass> classes,
+      Predicate<ProjectClass> needsEffects,
       UserInterface user,
       Budget budget) {
-    Map<List<Object>, List<DeliveredClass>> modules = new LinkedHashMap<>();
-    for (DeliveredClass each : classes) {
+    Map<List<Object>, List<ProjectClass>> modules = new LinkedHashMap<>();
+    for (ProjectClass each : classes) {
       String text = String.join("\n", sources(each).values());
       if (!text.isEmpty()) {
         modules
@@ -54,11 +54,11 @@ final class FinalTrial {
       }
     }
     Map<String, Set<SideEffect>> effects = new HashMap<>();
-    for (List<DeliveredClass> module : modules.values()) {
+    for (List<ProjectClass> module : modules.values()) {
       user.status("", "running all suites together");
       OpenClass latest =
           module.stream()
-              .map(DeliveredClass::subject)
+              .map(ProjectClass::subject)
               .max(Comparator.comparingInt(it -> it.unit().release()))
               .orElseThrow();
       ModuleTrial trial =
@@ -79,7 +79,7 @@ final class FinalTrial {
   }
 
   /** The tests of findings are no part of a suite. */
-  private static Map<String, String> sources(DeliveredClass each) {
+  private static Map<String, String> sources(ProjectClass each) {
     Map<String, String> sources = each.files().sources();
     sources.remove(each.entry().name().replace('.', '/') + Suite.FINDINGS_SUFFIX + ".java");
     return sources;

@@ -92,7 +92,7 @@ final class Installation {
   }
 
   /** Whether its effects decide if a suite is installed. */
-  boolean needsEffects(DeliveredClass each) {
+  boolean needsEffects(ProjectClass each) {
     return !options.allowsEffects() && !withoutJunit.containsKey(folder(each).module());
   }
 
@@ -119,19 +119,19 @@ final class Installation {
    * @param orphans the tests of deleted classes that must stay
    */
   void run(
-      List<? extends DeliveredClass> classes,
+      List<ProjectClass> classes,
       Map<String, Set<SideEffect>> effects,
       List<ModuleReport.Change> orphans,
       Budget whole) {
     if (whole.cancelled()) {
       return;
     }
-    List<? extends DeliveredClass> installable =
+    List<ProjectClass> installable =
         classes.stream().filter(it -> !withoutJunit.containsKey(folder(it).module())).toList();
     try {
       build.modules().forEach(it -> removeOrphans(new TestFolder(it), orphans));
       List<StagedSuite> suites = new ArrayList<>();
-      for (DeliveredClass each : installable) {
+      for (ProjectClass each : installable) {
         StagedSuite suite = new StagedSuite(each, folder(each));
         findings |= !each.files().text(true).tests().isEmpty();
         if (effects.containsKey(suite.className)
@@ -174,7 +174,7 @@ final class Installation {
   }
 
   /** Takes their coverage from the tests that the build does not have, or does not run. */
-  static void discountMissing(DeliveredClass owner, TestFolder folder) {
+  static void discountMissing(ProjectClass owner, TestFolder folder) {
     Set<String> missing = new HashSet<>(owner.files().text(false).tests());
     missing.removeAll(folder.runningTests(owner.files()));
     owner.discount(missing, "is not installed where your build runs it");
@@ -191,7 +191,7 @@ final class Installation {
         .reduce(incomplete ? ExitStatus.OPEN : ExitStatus.DECIDED, ExitStatus::and);
   }
 
-  private TestFolder folder(DeliveredClass each) {
+  private TestFolder folder(ProjectClass each) {
     return new TestFolder(code.moduleOf(each.entry()).orElseThrow());
   }
 
@@ -201,7 +201,7 @@ final class Installation {
   }
 
   private void removeOrphans(TestFolder folder, List<ModuleReport.Change> kept) {
-    for (String name : folder.deletedClasses()) {
+    for (String name : OrphanedSuites.deletedClasses(code, folder)) {
       if (kept.stream().noneMatch(each -> each.function().equals(name))) {
         count(
             folder,

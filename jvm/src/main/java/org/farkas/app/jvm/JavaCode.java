@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
@@ -62,6 +63,7 @@ final class JavaCode implements AutoCloseable {
   final SharedModules shared = new SharedModules();
 
   private final JavaInput input;
+  private final Path root;
   private final ScratchFolder scratch = ScratchFolder.create();
   private final List<ClassPath> classPaths = new ArrayList<>();
   private final List<Entry> classes = new ArrayList<>();
@@ -82,6 +84,11 @@ final class JavaCode implements AutoCloseable {
     TestPlatform platform(Optional<JUnit> framework) {
       return new TestPlatform(
           framework.orElse(platform.junit()), platform.jdk(), platform.settings());
+    }
+
+    /** The jar or class folder that holds it. */
+    Path container() {
+      return classPath.entryOf(name).orElseThrow();
     }
 
     /** Its claim to a total budget; 1 if it has no branches. */
@@ -122,20 +129,15 @@ final class JavaCode implements AutoCloseable {
   JavaCode(JavaInput input, BuildUse use, Builder builder, Consumer<String> notes) {
     this.input = input;
     try {
-      input
-          .path()
-          .ifPresentOrElse(
-              path -> open(path, use, builder, notes), () -> addNamed(classPath(List.of())));
+      this.root = input.root();
+      input.path().ifPresent(path -> open(path, use, builder, notes));
+      addNamedFromClassPath();
       if (classes.isEmpty()) {
-        throw input
-            .className()
-            .map(name -> ClassNames.notFound(name, classPaths))
-            .orElseGet(
-                () ->
-                    DiagnosticException.user(
-                        "no-sources",
-                        input.path().orElseThrow() + " holds no class with code to test",
-                        untested.values().stream().findFirst().orElse("")));
+        requireNamed(_ -> true);
+        throw DiagnosticException.user(
+            "no-sources",
+            input.path().orElseThrow() + " holds no class with code to test",
+            untested.values().stream().findFirst().orElse(""));
       }
     } catch (RuntimeException e) {
       close();
@@ -144,8 +146,9 @@ final class JavaCode implements AutoCloseable {
   }
 
   /** One class that was found or built before. */
-  JavaCode(JavaInput input, Entry entry) {
+  JavaCode(JavaInput input, Path root, Entry entry) {
     this.input = input;
+    this.root = root;
     classPaths.add(entry.classPath());
     classes.add(entry);
   }
@@ -195,11 +198,27 @@ final class JavaCode implements AutoCloseable {
 
   /** What the source files of a project run are relative to. */
   Path root() {
-    return input
-        .path()
-        .filter(_ -> input.isProject())
-        .map(each -> Files.isDirectory(each) ? each : each.resolveSibling(""))
-        .orElse(Path.of(""));
+    return root;
+  }
+
+  /** The names of {@code --class} for which there is no class. */
+  List<String> missing() {
+    return input.classNames().stream()
+        .filter(name -> classes.stream().noneMatch(it -> isNamed(name, it.name(), it.classPath())))
+        .toList();
+  }
+
+  /** Fails if a class is {@linkplain #missing missing} that the caller needs. */
+  void requireNamed(Predicate<String> isNeeded) {
+    Optional<String> name = missing().stream().filter(isNeeded).findFirst();
+    if (name.isPresent()) {
+      throw ClassNames.notFound(name.get(), classPaths);
+    }
+  }
+
+  private static boolean isNamed(String given, String className, ClassPath classPath) {
+    return given.startsWith(className)
+        && ClassNames.topLevel(given, classPath).orElse(given).equals(className);
   }
 
   /** A source file from the root. Only a build finds sources outside it. */
@@ -322,7 +341,7 @@ final class JavaCode implements AutoCloseable {
   }
 
   private static List<Path> sourcesIn(Path path) {
-    return path.toString().endsWith(".java")
+    return JavaInput.isSourceFile(path)
         ? List.of(path)
         : ProjectFiles.below(path, ".java").stream()
             .filter(each -> !NOT_MAIN_SOURCE.matcher(path.relativize(each).toString()).matches())
@@ -354,18 +373,21 @@ final class JavaCode implements AutoCloseable {
     return classPaths.getLast();
   }
 
-  private void addNamed(ClassPath classPath) {
-    input
-        .className()
-        .flatMap(name -> ClassNames.topLevel(name, classPath))
-        .ifPresent(name -> add(name, classPath, List.of()));
+  /** A class that the path does not hold may be in a library that the user has given. */
+  private void addNamedFromClassPath() {
+    List<String> names = missing();
+    if (!names.isEmpty() && (input.path().isEmpty() || !input.classPath().isEmpty())) {
+      ClassPath classPath = classPath(List.of());
+      names.stream()
+          .flatMap(name -> ClassNames.topLevel(name, classPath).stream())
+          .forEach(name -> add(name, classPath, List.of()));
+    }
   }
 
   private void addAll(ClassPath classPath, Path folder, List<Path> sources) {
-    Optional<String> only =
-        input.className().map(name -> ClassNames.topLevel(name, classPath).orElse(name));
+    List<String> only = input.classNames();
     for (String name : classPath.classesIn(folder)) {
-      if (only.map(name::equals).orElse(true)) {
+      if (only.isEmpty() || only.stream().anyMatch(it -> isNamed(it, name, classPath))) {
         add(name, classPath, sources);
       }
     }
@@ -406,7 +428,7 @@ final class JavaCode implements AutoCloseable {
             .filter(each -> each.endsWith(source))
             .findFirst()
             .orElse(named.size() == 1 && sources.size() == 1 ? named.getFirst() : source);
-    if (methods == 0 && input.className().isEmpty()) {
+    if (methods == 0 && input.classNames().isEmpty()) {
       return;
     }
     // Results are stored by the name of the class.

@@ -99,9 +99,7 @@ public final class JavaDiff {
 
   private static JavaCode built(Path path, List<Path> libraries, Consumer<String> notes) {
     return new JavaCode(
-        new JavaInput(Optional.of(path), Optional.empty(), libraries),
-        JavaCode.BuildUse.PREFERRED,
-        notes);
+        new JavaInput(Optional.of(path), List.of(), libraries), JavaCode.BuildUse.PREFERRED, notes);
   }
 
   /** The methods that may reach an edit without passing through this one. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.app.jvm.builds.BuildTool;
 import org.farkas.app.jvm.builds.JavaBuild;
+import org.farkas.app.jvm.builds.ModuleFolder;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
@@ -17,22 +18,19 @@ import org.jspecify.annotations.NullMarked;
  * What the user names as a Java subject.
  *
  * @param path a source file, a jar or a folder
- * @param className the only class to test
+ * @param classNames the only classes to test; all if there are none
  * @param build the modules of the project at the path, if the caller has built them
  */
 @NullMarked
 public record JavaInput(
-    Optional<Path> path,
-    Optional<String> className,
-    List<Path> classPath,
-    Optional<JavaBuild> build) {
-  public JavaInput(Optional<Path> path, Optional<String> className, List<Path> classPath) {
-    this(path, className, classPath, Optional.empty());
+    Optional<Path> path, List<String> classNames, List<Path> classPath, Optional<JavaBuild> build) {
+  public JavaInput(Optional<Path> path, List<String> classNames, List<Path> classPath) {
+    this(path, classNames, classPath, Optional.empty());
   }
 
   /** The same for a project that is built already, so that Farkas starts no build tool. */
   public JavaInput builtAs(JavaBuild built) {
-    return new JavaInput(path, className, classPath, Optional.of(built));
+    return new JavaInput(path, classNames, classPath, Optional.of(built));
   }
 
   /** Whether a path holds Java code rather than C. */
@@ -55,9 +53,32 @@ public record JavaInput(
     return !ProjectFiles.below(folder, ending).isEmpty();
   }
 
-  /** Whether it stands for many classes, which get one report. */
-  public boolean isProject() {
-    return className.isEmpty() && path.filter(each -> each.toString().endsWith(".java")).isEmpty();
+  /** Whether the user has chosen single classes, by their names or by their source file. */
+  public boolean isFiltered() {
+    return !classNames.isEmpty() || path.filter(JavaInput::isSourceFile).isPresent();
+  }
+
+  static boolean isSourceFile(Path path) {
+    return path.toString().endsWith(".java");
+  }
+
+  /**
+   * The folder from which results name the source files. A single file is named as in a run of its
+   * whole project.
+   */
+  Path root() {
+    Path here = Path.of("");
+    Path given = path.orElse(here);
+    if (Files.isDirectory(given)) {
+      return given;
+    }
+    if (!isSourceFile(given)) {
+      return given.resolveSibling("");
+    }
+    boolean isBelowHere = given.toAbsolutePath().normalize().startsWith(here.toAbsolutePath());
+    return ModuleFolder.around(given)
+        .map(module -> module.named(module.root()))
+        .orElse(isBelowHere ? here : given.resolveSibling(""));
   }
 
   /** Splits class paths as {@code java} does: at colons, with {@code folder/*} for all its jars. */

@@ -1,6 +1,6 @@
 package org.farkas.app.jvm;
 
-import java.util.ArrayList;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -10,7 +10,6 @@ import org.farkas.app.existing.ExistingTests;
 import org.farkas.app.jvm.existing.MeasuredBuild;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
-import org.farkas.job.UnitFolder;
 import org.farkas.job.UserInterface;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
@@ -21,7 +20,6 @@ import org.farkas.job.project.Cluster;
 import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
-import org.farkas.job.project.UnitProject;
 import org.farkas.jvm.classes.ClassPath;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,10 +31,13 @@ public final class JavaJob {
   /**
    * A finished run.
    *
+   * @param detailed whether each class has had a {@linkplain UserInterface#unitDone summary} of its
+   *     own
    * @param installation what {@code --install} has done, as lines for the user; else empty
    * @param installed the status of the installation
    */
-  public record Result(ProjectJob.Outcome outcome, String installation, ExitStatus installed) {
+  public record Result(
+      ProjectJob.Outcome outcome, boolean detailed, String installation, ExitStatus installed) {
     public ExitStatus status() {
       return outcome.status().and(installed);
     }
@@ -51,37 +52,34 @@ public final class JavaJob {
    */
   public static Result generate(
       JavaInput input,
-      RunConfiguration all,
+      RunConfiguration configuration,
       Optional<Supplier<Cluster>> cluster,
       UserInterface user,
       Budget whole) {
-    RunConfiguration configuration = input.isProject() ? all : all.ofOneFile();
+
     Settings settings = configuration.settings();
     JavaOptions options = JavaSettings.options(settings);
     if (options.samples().isPresent() && cluster.isPresent()) {
       throw Values.bad("--samples cannot be used with --spark", "remove one of the options");
     }
     options.samples().ifPresent(it -> it.warnings().forEach(user::note));
-    String criterion = options.criterion().name();
-    ProjectOptions project =
-        input.isProject()
-            ? configuration.projectOptions(criterion, cluster)
-            : configuration.unitOptions(criterion);
+    ProjectOptions project = configuration.projectOptions(options.criterion().name(), cluster);
     FileFilter filter =
         new FileFilter(settings.all(Options.INCLUDE), settings.all(Options.EXCLUDE));
     project.existing().ifPresent(_ -> ExistingTests.requireMeasurable(options.criterion()));
-    if (input.isProject()) {
-      OutputFolder out = new OutputFolder(options.out(), "", true);
-      out.requireFitForProject();
-      out.check();
-      new CommittedFolder(options.out())
-          .adviceToUntrack()
-          .filter(_ -> project.writesSuites())
-          .ifPresent(user::note);
-    }
+    OutputFolder out = new OutputFolder(options.out(), "", true);
+    out.requireFitForProject();
+    out.check();
+    new CommittedFolder(options.out())
+        .adviceToUntrack()
+        .filter(_ -> project.writesSuites())
+        .ifPresent(user::note);
     input.path().ifPresent(path -> user.status("", "building " + path));
     try (JavaCode code = build(input, options, project, user)) {
       user.finished("");
+      // The suite of a class that is gone is reported, or deleted on request.
+      code.requireNamed(
+          name -> !project.policy().checks() && !Files.exists(options.out().resolve(name)));
       List<ClassPath> classPaths =
           code.classes().stream().map(JavaCode.Entry::classPath).distinct().toList();
       options.fixtures().forEach(it -> it.requireOn(classPaths));
@@ -90,25 +88,22 @@ public final class JavaJob {
           options.install() && project.writesSuites()
               ? Optional.of(new Installation(code, classes.chosen, options, project.policy(), user))
               : Optional.empty();
-      ProjectJob.Outcome outcome =
-          input.isProject()
-              ? classes.run(whole, installation)
-              : units(code, classes.chosen, options, project, installation, user, whole);
-      if (input.isProject()) {
-        new CommittedFolder(options.out())
-            .afterRun(
-                input.path().orElseThrow(),
-                configuration,
-                List.of(),
-                Option.Language.JAVA,
-                classes.chosen.stream()
-                    .map(it -> "JDK " + it.platform().jdk().release())
-                    .distinct()
-                    .toList());
-      }
-      return installation
-          .map(each -> new Result(outcome, each.summary(), each.finish()))
-          .orElse(new Result(outcome, "", ExitStatus.DECIDED));
+      ProjectJob.Outcome outcome = classes.run(whole, installation);
+      new CommittedFolder(options.out())
+          .afterRun(
+              input.path().orElseGet(() -> classes.chosen.getFirst().container()),
+              configuration,
+              List.of(),
+              Option.Language.JAVA,
+              classes.chosen.stream()
+                  .map(it -> "JDK " + it.platform().jdk().release())
+                  .distinct()
+                  .toList());
+      return new Result(
+          outcome,
+          classes.showsDetails(),
+          installation.map(Installation::summary).orElse(""),
+          installation.map(Installation::finish).orElse(ExitStatus.DECIDED));
     }
   }
 
@@ -124,40 +119,5 @@ public final class JavaJob {
             input,
             options.install() ? JavaCode.BuildUse.REQUIRED : JavaCode.BuildUse.PREFERRED,
             user::note);
-  }
-
-  /** Each class that the user names gets a folder of its own, and there is no project report. */
-  private static ProjectJob.Outcome units(
-      JavaCode code,
-      List<JavaCode.Entry> classes,
-      JavaOptions options,
-      ProjectOptions project,
-      Optional<Installation> installation,
-      UserInterface user,
-      Budget whole) {
-    List<DeliveredClass> delivered = new ArrayList<>();
-    List<UnitFolder> units = new ArrayList<>();
-    for (JavaCode.Entry each : classes) {
-      user.status("", "reading " + each.source());
-      OpenClass subject = OpenClass.of(code, each, options);
-      units.add(new ClassSubject(code, subject, options, user, Optional.empty()).folder());
-      delivered.add(new DeliveredClass.Named(each, subject, options.out()));
-    }
-    ProjectJob.Outcome outcome = UnitProject.run(units, project, user, whole);
-    outcome
-        .report()
-        .failures()
-        .forEach(failure -> delivered.removeIf(it -> it.entry().name().equals(failure.file())));
-    installation
-        .filter(_ -> !whole.cancelled())
-        .ifPresent(
-            it ->
-                it.run(
-                    delivered,
-                    FinalTrial.run(
-                        delivered, it::needsEffects, user, FinalTrial.budget(project, whole)),
-                    List.of(),
-                    whole));
-    return outcome;
   }
 }

@@ -45,7 +45,10 @@ import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The classes of a Maven or Gradle project, a folder or a jar, as a project run. */
+/**
+ * The classes of a Maven or Gradle project, a folder or a jar, as a project run. A {@linkplain
+ * JavaInput#isFiltered filtered} run has only some of them, and leaves the others alone.
+ */
 @NullMarked
 final class JavaProject implements Project {
 
@@ -129,11 +132,22 @@ final class JavaProject implements Project {
     return tests.map(ProjectTests::measurement);
   }
 
+  /**
+   * Whether each class gets a detailed summary. That of a campaign's task stays on its executor.
+   */
+  boolean showsDetails() {
+    return code.input().isFiltered() && project.writesSuites() && project.cluster().isEmpty();
+  }
+
+  /** What the user names is tested even if the globs, which may be stored ones, leave it out. */
   private List<JavaCode.Entry> choose() {
     List<JavaCode.Entry> taken =
         code.classes().stream()
             .filter(each -> isChosen(code.fromRoot(each.source()), each.name()))
             .toList();
+    if (code.input().isFiltered()) {
+      return taken.isEmpty() || !code.input().classNames().isEmpty() ? code.classes() : taken;
+    }
     if (taken.isEmpty()) {
       throw DiagnosticException.user(
           "no-sources",
@@ -170,6 +184,14 @@ final class JavaProject implements Project {
 
   @Override
   public List<Done> confirmed(List<Done> done) {
+    List<Done> confirmed = triedAndInstalled(done);
+    if (showsDetails()) {
+      modules.forEach(it -> it.run.showDetails());
+    }
+    return confirmed;
+  }
+
+  private List<Done> triedAndInstalled(List<Done> done) {
     if (project.onlyMeasures() || whole.cancelled()) {
       return done;
     }
@@ -189,9 +211,11 @@ final class JavaProject implements Project {
                                     whole)))
             .toList();
     List<ProjectClass> classes = all.stream().flatMap(Optional::stream).toList();
+    // The only suite of a filtered run has had its trial, and there is none to run it with.
+    boolean isAlone = code.input().isFiltered() && classes.size() == 1 && installation.isEmpty();
     Map<String, Set<SideEffect>> effects =
         FinalTrial.run(
-            classes,
+            isAlone ? List.of() : classes,
             each -> installation.filter(it -> it.needsEffects(each)).isPresent(),
             user,
             FinalTrial.budget(project, whole));
@@ -352,6 +376,7 @@ final class JavaProject implements Project {
                       options.strategy().toString(),
                       options.work() + (options.assertsAllCalls() ? " all calls" : ""),
                       project.totalMillis(),
+                      entry.source(),
                       platform.junit(),
                       platform.jdk().release())
                   .toString()
@@ -374,10 +399,12 @@ final class JavaProject implements Project {
               fingerprint,
               Set.copyOf(files.text(false).tests()),
               files.team().deleted());
+      // A class that the user names is always searched for what its suite misses.
       boolean sameCode =
-          Stream.of(false, project.policy().checks())
-              .map(it -> run.withCommitted(fingerprint, files, it))
-              .anyMatch(it -> before.map(ClassRun.State::fingerprint).equals(Optional.of(it)));
+          !(code.input().isFiltered() && project.writesSuites())
+              && Stream.of(false, project.policy().checks())
+                  .map(it -> run.withCommitted(fingerprint, files, it))
+                  .anyMatch(it -> before.map(ClassRun.State::fingerprint).equals(Optional.of(it)));
       // Any other class is first read where it runs, which may be another machine.
       Optional<OpenClass> subject =
           measured.or(() -> sameCode ? Optional.of(subject()) : Optional.empty());

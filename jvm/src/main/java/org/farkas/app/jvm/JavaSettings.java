@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.jvm.builds.BuildTool;
 import org.farkas.criteria.Criterion;
 import org.farkas.evolve.fitness.EvolutionOptions;
 import org.farkas.evolve.fitness.Hybrid;
@@ -31,13 +32,21 @@ import org.jspecify.annotations.NullMarked;
 public final class JavaSettings {
   private JavaSettings() {}
 
-  /** The code under test; the path may be empty if the settings name a class. */
+  /**
+   * The code under test. The path may be empty if the settings name a class. That class is then on
+   * the class path, or else in the project in the working folder.
+   */
   public static JavaInput input(Optional<Path> path, Settings settings) {
     return new JavaInput(
-        path,
-        settings
-            .find(Options.CLASS)
-            .map(name -> name.strip().replaceFirst("\\.(class|java)$", "").replace('/', '.')),
+        path.or(
+            () ->
+                Optional.of(Path.of("."))
+                    .filter(
+                        it -> !settings.has(Options.CLASS_PATH) && BuildTool.of(it).isPresent())),
+        settings.all(Options.CLASS).stream()
+            .map(name -> name.strip().replaceFirst("\\.(class|java)$", "").replace('/', '.'))
+            .distinct()
+            .toList(),
         settings.convert(all -> JavaInput.parseClassPath(all.all(Options.CLASS_PATH))));
   }
 

@@ -39,13 +39,13 @@ final class OrphanedSuites {
         code.classes().stream().map(JavaCode.Entry::name).collect(Collectors.toSet());
     for (Path folder : ResultFolders.in(out.path())) {
       String name = String.valueOf(folder.getFileName());
-      if (!classes.contains(name) && isOf(code, folder)) {
+      if (!classes.contains(name) && isAsked(code, name) && isOf(code, folder)) {
         suites.put(name, ClassFiles.in(folder, name));
       }
     }
     for (BuiltModule module : code.build().stream().flatMap(it -> it.modules().stream()).toList()) {
       TestFolder folder = new TestFolder(module);
-      for (String name : options.install() ? folder.deletedClasses() : List.<String>of()) {
+      for (String name : options.install() ? deletedClasses(code, folder) : List.<String>of()) {
         folder
             .installed(ClassFiles.in(out.path().resolve(name), name))
             .filter(it -> !it.team().hasText())
@@ -58,22 +58,43 @@ final class OrphanedSuites {
     }
   }
 
-  /** Whether a project run of the same path has written a folder, and its source is readable. */
+  /** The deleted classes with an installed suite. A filtered run has only those that it names. */
+  static List<String> deletedClasses(JavaCode code, TestFolder folder) {
+    return folder.deletedClasses().stream()
+        .filter(it -> !code.input().isFiltered() || code.input().classNames().contains(it))
+        .toList();
+  }
+
+  private static boolean isAsked(JavaCode code, String className) {
+    return code.input().classNames().isEmpty() || code.input().classNames().contains(className);
+  }
+
+  /** Whether a folder holds a suite for code of this run, and its source is readable. */
   private static boolean isOf(JavaCode code, Path folder) {
-    String stored = RecordJson.tree(folder.resolve(StoredClass.FILE_NAME)).path("path").asText();
-    CommittedFolder committed = new CommittedFolder(folder.resolveSibling(""));
-    String path =
-        stored.isEmpty() && committed.exists() ? "../" + committed.command().path() : stored;
-    String file = String.valueOf(folder.getFileName()).replace('.', '/') + ".java";
+    String name = String.valueOf(folder.getFileName());
+    String file = name.replace('.', '/') + ".java";
     return Stream.of(ClassRun.STATE_FILE, ClassFiles.RECORD)
             .map(folder::resolve)
             .anyMatch(Files::exists)
-        && !path.isEmpty()
+        && (code.input().classNames().contains(name) || hasPathOf(code, folder))
+        && code.untested().keySet().stream().noneMatch(it -> it.endsWith(file));
+  }
+
+  /** Whether a run of the same path has written a folder, or a run of a part that is now gone. */
+  private static boolean hasPathOf(JavaCode code, Path folder) {
+    Path subject = folder.resolve(StoredClass.FILE_NAME);
+    CommittedFolder committed = new CommittedFolder(folder.resolveSibling(""));
+    String stored =
+        !Files.exists(subject) && committed.exists()
+            ? "../" + committed.command().path()
+            : RecordJson.tree(subject).path("path").asText();
+    Path path = StoredClass.resolved(stored, folder);
+    return !stored.isEmpty()
         && code.input()
             .path()
             .map(ProjectFiles::real)
-            .equals(Optional.of(StoredClass.resolved(path, folder)))
-        && code.untested().keySet().stream().noneMatch(it -> it.endsWith(file));
+            .filter(it -> path.equals(it) || (path.startsWith(it) && !Files.exists(path)))
+            .isPresent();
   }
 
   /** Gives each suite to the only class without one that has most of the methods which it tests. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A finished class of a project run. Its results follow what it loses. */
 @NullMarked
-final class ProjectClass implements DeliveredClass {
+final class ProjectClass {
   private final Origin origin;
   private final ProjectOptions project;
   private final UserInterface user;
@@ -62,26 +62,24 @@ final class ProjectClass implements DeliveredClass {
     this.deductions = origin.run().deductions;
   }
 
-  @Override
-  public JavaCode.Entry entry() {
+  JavaCode.Entry entry() {
     return origin.entry();
   }
 
-  @Override
-  public OpenClass subject() {
+  OpenClass subject() {
     return origin.subject().get();
   }
 
-  @Override
-  public ClassFiles files() {
+  /** Its suite as it is now. */
+  ClassFiles files() {
     boolean accepts = project.policy().accept() || !project.policy().acceptOnly().isEmpty();
     return project.writesSuites() && (changes().isEmpty() || accepts)
         ? ClassFiles.in(folder(), entry().name())
         : origin.run().committed();
   }
 
-  @Override
-  public Set<String> earlierTests() {
+  /** The tests that the run began with, and those that the team had deleted from them. */
+  Set<String> earlierTests() {
     Set<String> all = new HashSet<>(origin.committed());
     all.addAll(origin.deleted());
     return all;
@@ -91,13 +89,17 @@ final class ProjectClass implements DeliveredClass {
     return project.out().resolve(entry().name());
   }
 
-  @Override
-  public List<ModuleReport.Change> changes() {
+  /** Its committed tests that fail or cannot run. */
+  List<ModuleReport.Change> changes() {
     return report.changes();
   }
 
-  @Override
-  public boolean drop(Set<String> tests, String why) {
+  /**
+   * Removes tests from the suite, unless that is not possible for all of them.
+   *
+   * @param why completes "its test ..."
+   */
+  boolean drop(Set<String> tests, String why) {
     ClassFiles files = files();
     if (!project.writesSuites()
         || !changes().isEmpty()
@@ -115,13 +117,13 @@ final class ProjectClass implements DeliveredClass {
     return true;
   }
 
-  @Override
-  public void discount(Set<String> tests, String why) {
+  /** Takes their coverage from tests that stay. */
+  void discount(Set<String> tests, String why) {
     tests.forEach(it -> outdated |= deductions.uncounted().putIfAbsent(it, why) == null);
   }
 
-  @Override
-  public void confirm(ModuleTrial trial) {
+  /** Keeps only what has passed, and was covered, in the final trial. */
+  void confirm(ModuleTrial trial) {
     deductions.unconfirmed().or(unconfirmed(trial.probes(entry().name())));
     outdated |= !deductions.unconfirmed().isEmpty();
     String why = "fails when all suites run together";

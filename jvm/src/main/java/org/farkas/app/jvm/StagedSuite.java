@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /** A suite in its test folder that can still be taken back. */
 @NullMarked
 final class StagedSuite {
-  final DeliveredClass owner;
+  final ProjectClass owner;
   final TestFolder folder;
   final String className;
   TestFolder.Effect effect = TestFolder.Effect.NONE;
@@ -24,7 +24,7 @@ final class StagedSuite {
   private final Backup backup;
   private final Set<String> installedBefore;
 
-  StagedSuite(DeliveredClass owner, TestFolder folder) {
+  StagedSuite(ProjectClass owner, TestFolder folder) {
     this.owner = owner;
     this.folder = folder;
     this.className = owner.entry().name();

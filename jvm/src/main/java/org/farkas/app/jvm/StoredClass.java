@@ -95,7 +95,7 @@ public record StoredClass(
     Function<String, Path> absolute = name -> resolved(name, folder);
     return new JavaInput(
         Optional.of(path).filter(each -> !each.isEmpty()).map(absolute),
-        Optional.of(className).filter(_ -> path.isEmpty()),
+        path.isEmpty() ? List.of(className) : List.of(),
         JavaInput.parseClassPath(classPath.stream().map(absolute).map(Path::toString).toList()));
   }
 

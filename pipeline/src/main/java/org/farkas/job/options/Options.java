@@ -57,8 +57,8 @@ public final class Options {
       toggle("all", COMMON, COMMAND_LINE, C, SAME_RESULTS)
           .help("Test every function of one file, each in its own suite.");
   public static final Option<String> CLASS =
-      text("class", "NAME", COMMON, COMMAND_LINE, JAVA, SAME_RESULTS)
-          .help("Test only this class, such as com.acme.Account.");
+      text("class", "NAME", COMMON, LIST, COMMAND_LINE, JAVA, SAME_RESULTS)
+          .help("Test only this class, such as com.acme.Account (repeatable).");
   public static final Option<String> CLASS_PATH =
       text("class-path", "PATH[:PATH...]", COMMON, PATHS, PROJECT, JAVA, CLASS_PATH_FLAGS)
           .help("Jars and class folders of the code and its dependencies.");

@@ -58,6 +58,18 @@ public final class ProjectSummary {
     return new ProjectSummary(report, true, allFindings, style).write(folder, millis);
   }
 
+  /** What the detailed summaries of the functions or classes of a filtered run do not say. */
+  public static String afterDetails(ProjectReport report, Style style) {
+    ProjectSummary summary = new ProjectSummary(report, false, false, style);
+    if (report.existing().isPresent()) {
+      summary.line("");
+      summary.shares(report.existing().get());
+    }
+    summary.omissions();
+    summary.changes();
+    return summary.out + RequirementSummary.of(report, style);
+  }
+
   private String write(Path folder, long millis) {
     GapSummary gaps = new GapSummary(report, folder, millis, lists);
     gaps.losses();
@@ -234,7 +246,8 @@ public final class ProjectSummary {
     }
   }
 
-  private void lists(GapSummary gaps) {
+  /** The existing tests and the code that do not count. */
+  private void omissions() {
     if (report.existing().isPresent()) {
       ExistingTestRun run = report.existing().get();
       lists.list(
@@ -252,6 +265,10 @@ public final class ProjectSummary {
         untested(
             report.untested().stream().filter(report.excused()::containsKey).toList(),
             each -> Objects.requireNonNull(report.excused().get(each)).reason()));
+  }
+
+  private void lists(GapSummary gaps) {
+    omissions();
     gaps.open();
     gaps.notInSuite();
     Map<Boolean, List<ModuleReport.RankedFinding>> findings =
@@ -271,6 +288,10 @@ public final class ProjectSummary {
       line("");
       line(Summary.unlikelyFaults(unlikely.size(), "project.json") + ", or pass --all-findings");
     }
+    changes();
+  }
+
+  private void changes() {
     lists.list(
         style.attention("Changed behaviour") + " (--accept rewrites the expectations)",
         changes(true),

@@ -58,13 +58,14 @@ public final class QueuedSearch implements SearchPasses.Unit {
   private final OpenSearch open;
   private final QueuedFile file;
   private final Plan plan;
-  private final Consumer<Boolean> running;
+  private final Consumer<Optional<Budget>> running;
   private Optional<Map<Integer, Evaluation<Candidate>>> result = Optional.empty();
   private volatile List<Target> wanted = List.of();
   private volatile Set<Target> blocked = Set.of();
   // One slice runs at a time, and the queue orders it before any later read.
   private long usedMillis;
   private int slices;
+  private long wallNanos;
 
   /**
    * What a class is to get.
@@ -72,6 +73,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
    * @param goals by target, the number of its goal
    * @param budgetMillis its search time if there is no total budget
    * @param fixed whether the user has given that time
+   * @param uninterrupted whether it gets all of that time in one slice, without a sweep
    * @param keepsJvm whether no other class could use its JVM
    * @param reruns how often its suite runs again after all classes are delivered
    */
@@ -81,11 +83,16 @@ public final class QueuedSearch implements SearchPasses.Unit {
       SequencedMap<Target, Integer> goals,
       long budgetMillis,
       boolean fixed,
+      boolean uninterrupted,
       boolean keepsJvm,
       int reruns) {}
 
-  /** Starts the search. {@code running} is told when a slice begins and ends. */
-  public QueuedSearch(OpenSearch open, QueuedFile file, Plan plan, Consumer<Boolean> running) {
+  /**
+   * Starts the search. {@code running} gets the budget of a slice when it begins, and none when it
+   * ends.
+   */
+  public QueuedSearch(
+      OpenSearch open, QueuedFile file, Plan plan, Consumer<Optional<Budget>> running) {
     this.open = open;
     this.file = file;
     this.plan = plan;
@@ -98,6 +105,11 @@ public final class QueuedSearch implements SearchPasses.Unit {
 
   public OpenSearch open() {
     return open;
+  }
+
+  /** The real time of its slices. */
+  public long wallNanos() {
+    return wallNanos;
   }
 
   @Override
@@ -140,7 +152,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
 
   @Override
   public boolean untried() {
-    return slices == 0 && open.strategy().isDefault() && !wanted.isEmpty();
+    return slices == 0 && !plan.uninterrupted() && open.strategy().isDefault() && !wanted.isEmpty();
   }
 
   @Override
@@ -166,7 +178,8 @@ public final class QueuedSearch implements SearchPasses.Unit {
   }
 
   private void slice(Budget budget, boolean seeksTypes, boolean last) {
-    running.accept(true);
+    running.accept(Optional.of(budget));
+    long startNanos = System.nanoTime();
     long startMillis = budget.nowMillis();
     try (var _ = Activity.SEARCH.start()) {
       open.jvm().reopen();
@@ -177,12 +190,13 @@ public final class QueuedSearch implements SearchPasses.Unit {
       }
     }
     usedMillis += budget.nowMillis() - startMillis;
+    wallNanos += System.nanoTime() - startNanos;
     slices++;
     update();
     if (!last && !wanted.isEmpty() && !plan.keepsJvm()) {
       open.jvm().close();
     }
-    running.accept(false);
+    running.accept(Optional.empty());
   }
 
   private void update() {
