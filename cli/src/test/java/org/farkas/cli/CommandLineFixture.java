@@ -111,9 +111,13 @@ public abstract class CommandLineFixture {
     Budget whole = CountedWork.guarded(Budget.ofMillis(mostMillis));
     int code = Cli.run(arguments, console, ClangEngine::open, whole).code();
     assertThat(errors.toString()).doesNotContain("[step-failed]");
-    boolean gaps =
-        arguments.indexOf("generate") == 0 && out.toString().contains("To enforce a minimum");
+    boolean gaps = arguments.indexOf("generate") == 0 && reportsGaps(out.toString());
     return code == 0 && gaps ? ZERO_WITH_GAPS : code;
+  }
+
+  /** Whether the summary of a run without requirements names open targets or untested code. */
+  protected static boolean reportsGaps(String summary) {
+    return summary.contains("To enforce a minimum");
   }
 
   protected int farkas(String... arguments) {

@@ -62,7 +62,9 @@ class CampaignTest extends ProjectFixture {
   }
 
   private String output(String command) throws Exception {
-    return "exit " + shell(command) + "\n" + Files.readString(folder.resolve("shell.txt"));
+    int code = shell(command);
+    String said = Files.readString(folder.resolve("shell.txt"));
+    return (reportsGaps(said) ? "gaps and exit " : "exit ") + code + "\n" + said;
   }
 
   private void assertEqualToALocalRun(String campaign, String exit) throws Exception {

@@ -205,7 +205,9 @@ class NativeHarmTest extends ProjectFixture {
 
     generates("--budget=300ms", "--framework=plain");
     make(withoutLandlock, "test");
-    assertThat(said()).contains("the code under test tries to");
+    assertThat(said())
+        .contains("the code under test tries to")
+        .containsPattern("exit code 1, because all tests of .*test_store_library.cpp");
     assertThat(output().resolve("tests/test_store_library.cpp")).doesNotExist();
   }
 }

@@ -45,7 +45,7 @@ final class MainJobs {
   }
 
   static void testMavenProject(Shell shell) throws Exception {
-    shell.run("cd examples/bank; farkas generate . --deterministic --install");
+    shell.run("cd examples/bank; farkas generate . --deterministic --install --require branch=100");
     assertThat(shell.run("cd examples/bank; mvn -B test"))
         .contains("Running com.acme.AccountFarkasTest")
         .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0");

@@ -65,6 +65,8 @@ final class JavaProject implements Project {
   final List<JavaCode.Entry> chosen;
 
   /** Whether existing tests have refuted a stored proof. One thread opens the modules. */
+  private List<String> failingSuites = List.of();
+
   private ExitStatus proofs = ExitStatus.DECIDED;
 
   private final ClassFingerprint fingerprints = new ClassFingerprint();
@@ -227,9 +229,20 @@ final class JavaProject implements Project {
               code.moduleOf(it.entry())
                   .ifPresent(module -> Installation.discountMissing(it, new TestFolder(module))));
     }
+    failingSuites =
+        classes.stream()
+            .filter(ProjectClass::isFailing)
+            .map(it -> it.report().file())
+            .distinct()
+            .toList();
     return IntStream.range(0, done.size())
         .mapToObj(i -> new Done(all.get(i).map(ProjectClass::report), done.get(i).status()))
         .toList();
+  }
+
+  @Override
+  public List<String> failingSuites() {
+    return failingSuites;
   }
 
   @Override

@@ -33,6 +33,7 @@ final class ProjectClass {
   private final Deductions deductions;
   private ModuleReport report;
   private boolean outdated;
+  private boolean failing;
 
   /**
    * How the class was opened.
@@ -137,12 +138,18 @@ final class ProjectClass {
     if (drop(added, why)) {
       failures.keySet().removeAll(added);
     }
+    failing = !failures.isEmpty();
     failures.forEach(
         (test, failure) ->
             user.note(
                 Printable.line(
                     "%s: warning: %s %s, and earns no coverage: %s"
                         .formatted(entry().name(), test, why, failure))));
+  }
+
+  /** Whether its suite keeps a test that has failed in the last trial of all suites. */
+  boolean isFailing() {
+    return failing;
   }
 
   /** The goals that the stored result has in the suite, and that these probes do not show. */

@@ -20,10 +20,15 @@ final class ExitCauses {
    * Open targets and untested code are no cause. If the user has set requirements, these alone say
    * how much must be tested.
    */
-  ExitCauses(ProjectReport report, boolean checks) {
+  ExitCauses(ProjectReport report, List<String> failingSuites, boolean checks) {
     this.report = report;
     this.checks = checks;
     if (report.requirements().isEmpty() && !report.onlyMeasured() && !checks) {
+      if (!failingSuites.isEmpty()) {
+        causes.add(
+            "tests of %s fail when all suites run together"
+                .formatted(Suggestions.listing(failingSuites)));
+      }
       missingSuites();
       if (causes.isEmpty() && report.testsNothing()) {
         causes.add("no test covers any target");

@@ -46,6 +46,11 @@ public interface Project {
     return done;
   }
 
+  /** The files whose suites keep a test that has failed in {@link #confirmed}. */
+  default List<String> failingSuites() {
+    return List.of();
+  }
+
   /** Whether an earlier stage has written tests, so that every file may wait for a later run. */
   default boolean hasResults() {
     return false;

@@ -129,7 +129,7 @@ public final class ProjectJob {
           "--accept-only %s does not accept the tests listed below"
               .formatted(String.join(", ", options.policy().acceptOnly())));
     }
-    ExitCauses causes = new ExitCauses(report, options.policy().checks());
+    ExitCauses causes = new ExitCauses(report, project.failingSuites(), options.policy().checks());
     if (causes.status() == ExitStatus.OPEN) {
       user.exitCause(causes.message());
     }
