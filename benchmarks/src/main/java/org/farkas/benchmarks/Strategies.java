@@ -129,7 +129,7 @@ public final class Strategies {
 
   private Cell measure(Unit unit, String setting) throws IOException, InterruptedException {
     List<String> options =
-        new ArrayList<>(List.of("--strategy", setting, "--budget", budget, "--workers", "1"));
+        new ArrayList<>(List.of("--strategy", setting, "--budget", budget, "--jobs", "1"));
     options.addAll(unit.arguments());
     Generated run = Generated.of(root, scratch, unit.file(), unit.function(), options);
     return new Cell(run.seconds(), run.targets("open"), run.peakMebibytes());

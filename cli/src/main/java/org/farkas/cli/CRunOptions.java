@@ -166,7 +166,7 @@ record CRunOptions(
   private static Callees callees(Settings settings) {
     String callees = settings.get(Options.CALLEES);
     return switch (callees) {
-      case "stub", "stubs" -> Callees.STUB;
+      case "stub" -> Callees.STUB;
       case "values" -> Callees.VALUES;
       case "auto" -> Callees.AUTO;
       case "real" -> Callees.REAL;

@@ -3,6 +3,7 @@ package org.farkas.cli;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.CommittedFolder;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Model.CommandSpec;
     description = {
       "Runs the committed suites, and checks the proofs and --require. It changes no committed"
           + " file.",
-      "PATH and the options default to those that farkas generate has stored."
+      "PATH and the options default to those that farkas generate has stored. So that a script can give both commands the same options, check also accepts those of generate that change no committed file."
     },
     customSynopsis = "farkas check [OPTION]... [PATH] [-- CLANG-FLAG...]")
 @NullMarked
@@ -37,16 +38,29 @@ final class CheckCommand extends Subcommand {
   private static final List<Option<?>> LISTED =
       List.of(
           Options.REQUIRE,
-          Options.REQUIREMENTS,
-          Options.FORMAT,
-          Options.OUT,
+          Options.REQUIRE_EXISTING,
+          Options.FUNCTION,
           Options.CLASS,
           Options.INCLUDE,
           Options.EXCLUDE,
+          Options.OUT,
+          Options.FORMAT,
+          Options.ALL_FINDINGS,
+          Options.REQUIREMENTS,
           Options.BUILD,
+          Options.CLASS_PATH,
           Options.TEST_COMMAND,
+          Options.RUN_TIMEOUT,
           Options.CONFIG,
-          Options.JOBS);
+          Options.JOBS,
+          Options.ALLOW_UNCONTAINED);
+
+  private static final Map<Option<?>, String> OWN_HELP =
+      Map.of(
+          Options.FUNCTION, "Check only this function (repeatable).",
+          Options.CLASS, "Check only this class, such as com.acme.Account (repeatable).",
+          Options.INCLUDE, "Check only the files that match (repeatable).",
+          Options.OUT, "The folder that generate wrote (default: farkas-out).");
 
   private static final List<Option<?>> REFUSED =
       List.of(
@@ -58,8 +72,6 @@ final class CheckCommand extends Subcommand {
           Options.FORCE,
           Options.INSTALL,
           Options.SEEDS,
-          Options.FUNCTION,
-          Options.ALL,
           Options.SPARK,
           Options.SPARK_CONF);
 
@@ -72,6 +84,7 @@ final class CheckCommand extends Subcommand {
   CommandSpec options =
       OptionSpecs.withHidden(
           LISTED,
+          OWN_HELP,
           Options.declared().stream()
               .filter(it -> !REFUSED.contains(it) && !LISTED.contains(it))
               .toList());

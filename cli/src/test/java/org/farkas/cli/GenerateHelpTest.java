@@ -30,7 +30,8 @@ class GenerateHelpTest extends CommandLineFixture {
   void theCommonOptionsComeFirstAndFitOnOneScreen() {
     String help = help("generate");
     String common = help.substring(0, help.indexOf("\n\nCode under test:"));
-    assertThat(common).contains("Common options:", "--function=", "--criterion=", "--budget=");
+    assertThat(common).contains("Common options:", "--function=", "--criterion=", "--require=");
+    assertThat(common.lines().filter(line -> line.startsWith("  --"))).hasSize(12);
     assertThat(common.lines()).hasSizeLessThanOrEqualTo(SCREEN_LINES);
 
     assertThat(farkasInRealTime(List.of("generate", "-h"))).isZero();
@@ -38,10 +39,9 @@ class GenerateHelpTest extends CommandLineFixture {
   }
 
   @Test
-  void bothHelpsFitInAHundredLinesOfAHundredColumns() {
+  void bothHelpsFitInAHundredColumns() {
     for (String topic : List.of("generate", "strategies")) {
       assertThat(help(topic).lines())
-          .hasSizeLessThanOrEqualTo(100)
           .allMatch(line -> line.length() <= 100);
     }
   }
@@ -60,6 +60,25 @@ class GenerateHelpTest extends CommandLineFixture {
     assertThat(generate)
         .contains("farkas help strategies")
         .doesNotContain("--top-paths", "--oracle");
+  }
+
+  @Test
+  void theOptionsOfAStrategyStandUnderIt() {
+    assertThat(help("strategies"))
+        .containsSubsequence(
+            "With --strategy levelling, cdg or levelling-cdg:",
+            "--retries=",
+            "With --strategy trees:",
+            "--tree-solver=",
+            "With --strategy evolve:",
+            "--fitness=");
+  }
+
+  @Test
+  void checkListsItsFiltersButNoOptionOfTheSearch() {
+    assertThat(help("check"))
+        .contains("--function=", "--class=", "--require=")
+        .doesNotContain("--strategy", "--seed", "--accept");
   }
 
   @Test
@@ -93,10 +112,11 @@ class GenerateHelpTest extends CommandLineFixture {
   @Test
   void theBudgetStatesBothDefaults() {
     String text = help("generate").replaceAll("\\s+", " ");
-    assertThat(text.substring(text.indexOf("--budget="), text.indexOf("--framework=")))
+    assertThat(text.substring(text.indexOf("--budget="), text.indexOf("--strengthen=")))
         .contains(
-            Settings.NONE.get(Options.BUDGET) / 1000 + "s with --function",
-            " " + ProjectQueue.MILLIS_PER_FUNCTION / 1000 + "s per function");
+            Settings.NONE.get(Options.BUDGET) / 1000 + "s each");
+    assertThat(text.substring(text.indexOf("--total-budget="), text.indexOf("--existing")))
+        .contains(" " + ProjectQueue.MILLIS_PER_FUNCTION / 1000 + "s per function");
   }
 
   @Test

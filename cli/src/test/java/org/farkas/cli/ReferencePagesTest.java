@@ -74,7 +74,11 @@ class ReferencePagesTest {
                       .orElseThrow();
               for (String flag : command.getCommandSpec().optionsMap().keySet()) {
                 if (program.getCommandSpec().findOption(flag) == null) {
-                  assertThat(section).containsPattern("(?m)^\\* .*[` ]" + flag + "[`=,]");
+                  if (!command.getCommandSpec().optionsMap().get(flag).hidden()) {
+                    assertThat(section).containsPattern("(?m)^\\* .*[` ]" + flag + "[`=,]");
+                  } else {
+                    assertThat(section).doesNotContainPattern("As for .*`" + flag + "`");
+                  }
                 }
               }
             });

@@ -213,10 +213,10 @@ class RunOptionsTest {
     assertThatThrownBy(() -> code(java, "--calls=2"))
         .hasMessageContaining("--calls is for C, not for Java");
 
-    file("farkas.yaml", "without: [seeding]\n");
+    file("farkas.yaml", "allow-effects: true\n");
     assertThat(code(source).configuration().settings().entries()).isEmpty();
-    assertThatThrownBy(() -> code(source, "--without=seeding"))
-        .hasMessageContaining("--without is for Java");
+    assertThatThrownBy(() -> code(source, "--allow-effects"))
+        .hasMessageContaining("--allow-effects is for Java");
   }
 
   @Test

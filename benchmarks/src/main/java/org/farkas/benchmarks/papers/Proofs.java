@@ -157,7 +157,7 @@ public final class Proofs {
     List<String> options = new ArrayList<>(List.of(more));
     options.add("--budget=" + budget);
     if (!omitted.equals(NO_PART)) {
-      options.add("--" + omitted + "=off");
+      options.add("--disable=" + omitted);
     }
     return options;
   }

@@ -32,7 +32,7 @@ record JavaRows(Runs runs) {
     branches(
         "jtexpert",
         "libraries",
-        "--budget=2s --without=sequences,seeding,diversification,anonymous");
+        "--budget=2s --disable=sequences,seeding,diversification,anonymous");
   }
 
   void hadoop() throws IOException {

@@ -42,7 +42,7 @@ public final class ManPage {
     request(".PP");
     text(spec.usageMessage().description());
     spec.positionalParameters().forEach(each -> entry(each.paramLabel(), each.description()));
-    for (OptionSpec option : spec.options()) {
+    for (OptionSpec option : spec.options().stream().filter(it -> !it.hidden()).toList()) {
       String value = option.arity().max() == 0 ? "" : " " + option.paramLabel();
       entry(String.join(", ", option.names()) + value, option.description());
     }

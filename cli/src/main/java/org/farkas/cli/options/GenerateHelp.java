@@ -27,7 +27,7 @@ public final class GenerateHelp {
       }
     }
     return text
-        + "\nDetails: docs/reference/commands.md. Strategies and paths: farkas help strategies\n";
+        + "\nAll criteria, and the options of single strategies: farkas help strategies\n" + "More about each option: docs/reference/commands.md\n";
   }
 
   private static String firstScreen(CommandLine command, Style style) {

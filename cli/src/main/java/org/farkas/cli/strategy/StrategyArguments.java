@@ -10,6 +10,7 @@ import org.farkas.app.search.Strategies;
 import org.farkas.evolve.fitness.EvolutionOptions;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
+import org.farkas.job.options.PublishedSystem;
 import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class StrategyArguments {
   private static final int MOST = 1_000_000;
+  private static final String EVOLVE = "evolve";
+  private static final String COARSENING = "coarsening";
+  private static final String INVARIANTS = "invariants";
 
   private StrategyArguments() {}
 
@@ -54,10 +58,6 @@ public final class StrategyArguments {
             ? ArcSystem.published(chosen)
             : chosen;
       }
-      // The combinations are for benchmarks, so messages do not list them.
-      if (name.equals(Strategies.DEFAULT + "+" + each.name())) {
-        return Strategies.portfolioWith(each);
-      }
     }
     throw bad(
         "there is no strategy '" + name + "'",
@@ -67,26 +67,19 @@ public final class StrategyArguments {
   }
 
   private static Strategy withParts(Strategy strategy, Settings settings) {
-    Strategy chosen =
-        isOff(Options.COARSENING, strategy, settings) ? ArcSystem.withoutCoarsening() : strategy;
-    return isOff(Options.INVARIANTS, strategy, settings)
-        ? ArcSystem.withoutInvariants(chosen)
-        : chosen;
-  }
-
-  private static boolean isOff(Option<String> part, Strategy strategy, Settings settings) {
-    String value = settings.get(part);
-    if (!value.equals("on") && !(value.equals("off") && strategy.name().equals(ArcSystem.NAME))) {
-      throw bad(
-          "%s %s cannot be used with --strategy %s".formatted(part, value, strategy.name()),
-          "use on; off needs --strategy " + ArcSystem.NAME);
+    if (strategy.name().equals(EVOLVE)) {
+      return strategy; // its parts are among its options
     }
-    return value.equals("off");
+    List<String> parts =
+        strategy.name().equals(ArcSystem.NAME) ? List.of(COARSENING, INVARIANTS) : List.of();
+    List<String> disabled = RunOptions.disabledParts(settings, parts, part -> part);
+    Strategy chosen = disabled.contains(COARSENING) ? ArcSystem.withoutCoarsening() : strategy;
+    return disabled.contains(INVARIANTS) ? ArcSystem.withoutInvariants(chosen) : chosen;
   }
 
   private static Strategy evolution(Settings settings) {
     EvolutionOptions options = RunOptions.evolution(settings);
-    return switch (settings.system().map(each -> each.names().getFirst()).orElse("")) {
+    return switch (settings.system().map(PublishedSystem::name).orElse("")) {
       case "csb-stdg" -> CsbStdgSystem.strategy(options);
       case "cb-ff" -> CbFfSystem.strategy(options);
       case "egaf-stdg" -> EgafStdgSystem.strategy(options);

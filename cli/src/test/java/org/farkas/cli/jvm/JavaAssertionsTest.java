@@ -424,7 +424,7 @@ class JavaAssertionsTest extends JavaFixture {
           public static int twice(Sensor sensor) { return 2 * sensor.read(); }
         }
         """,
-        "--assert-calls",
+        "--strict-checks",
         "all");
     assertThat(failuresWith("2 * sensor.read()", "sensor.read() + sensor.read()")).isPositive();
   }

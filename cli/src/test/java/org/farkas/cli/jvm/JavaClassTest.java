@@ -221,7 +221,7 @@ class JavaClassTest extends JavaFixture {
                 "jtexpert",
                 "--budget",
                 "1s",
-                "--without",
+                "--disable",
                 "sequences,seeding",
                 "--strengthen",
                 "off"))

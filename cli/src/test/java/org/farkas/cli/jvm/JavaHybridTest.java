@@ -75,7 +75,8 @@ class JavaHybridTest extends JavaFixture {
     "evolve, --hybrid, all, has no value 'all'",
     "evolve, --fitness, best, has no value 'best'",
     "portfolio, --hybrid, cpg, add --strategy evolve",
-    "evolve, --without, seeding, --without"
+    "evolve, --disable, seeding, has no part for --disable",
+    "jtexpert, --disable, crossover, has no value 'crossover'"
   })
   void aWrongOptionIsRefused(String strategy, String option, String value, String message)
       throws IOException {

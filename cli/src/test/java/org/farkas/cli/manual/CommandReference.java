@@ -56,7 +56,7 @@ public final class CommandReference {
         .filter(each -> !isOfGenerate(each))
         .forEach(each -> page.append(Markdown.item(each.paramLabel(), each.description())));
     List<String> shared = new ArrayList<>();
-    for (OptionSpec option : spec.options()) {
+    for (OptionSpec option : spec.options().stream().filter(it -> !it.hidden()).toList()) {
       OptionSpec same = generate.findOption(option.longestName());
       if (same == null || !Arrays.equals(same.description(), option.description())) {
         option(option);

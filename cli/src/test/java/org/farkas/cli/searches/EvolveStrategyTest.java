@@ -87,7 +87,7 @@ class EvolveStrategyTest extends CommandLineFixture {
     assertThat(generate(NEST, "--all", "--strategy", "evolve", "--hybrid", "all")).isEqualTo(2);
     assertThat(said()).contains("take one of none, cpg, ceo, both");
     assertThat(generate(NEST, "--all", "--disable", "seeding")).isEqualTo(2);
-    assertThat(said()).contains("--disable is for --strategy evolve");
+    assertThat(said()).contains("--strategy portfolio has no part for --disable");
     assertThat(generate(NEST, "--all", "--strategy=evolve", "--disable=seeding,x")).isEqualTo(2);
     assertThat(said()).contains("--disable has no value 'x'");
   }

@@ -40,14 +40,13 @@ class SystemNamesTest extends JavaFixture {
   @Test
   void eachNameIsAcceptedForItsLanguagesOnly() {
     for (PublishedSystem system : PublishedSystem.ALL) {
-      for (String name : system.names()) {
+      String name = system.name();
         assertThat(accepts(() -> StrategyArguments.parse(named(name))))
             .as(name)
             .isEqualTo(system.forC());
         assertThat(accepts(() -> JavaSettings.options(named(name))))
             .as(name)
             .isEqualTo(system.forJava());
-      }
     }
   }
 
@@ -63,7 +62,7 @@ class SystemNamesTest extends JavaFixture {
 
   @Test
   void theUsersOptionsTakePrecedence() {
-    Settings settings = named("EGAF", new Setting(Options.FITNESS, "dc"));
+    Settings settings = named("EGAF-STDG", new Setting(Options.FITNESS, "dc"));
     assertThat(settings.get(Options.FITNESS)).isEqualTo("dc");
     assertThat(settings.get(Options.ALGORITHM)).isEqualTo("egaf");
   }
@@ -87,7 +86,7 @@ class SystemNamesTest extends JavaFixture {
         """;
     generate(unit, "--function=unit", "--strategy=arc", "--budget=30s");
     assertThat(notCovered(result("unit"))).containsExactly("even == 7 true infeasible");
-    generate(unit, "--function=unit", "--strategy=arc", "--budget=3s", "--invariants=off");
+    generate(unit, "--function=unit", "--strategy=arc", "--budget=3s", "--disable=invariants");
     assertThat(notCovered(result("unit"))).containsExactly("even == 7 true open");
   }
 
@@ -116,7 +115,7 @@ class SystemNamesTest extends JavaFixture {
         java(
             "Lamp",
             "class Lamp extends Base { int f(String s) { return s == null ? 3 : on ? 5 : 8; } }");
-    generateFor(file, "--strategy=jtexpert", "--without=seeding", "--strengthen=on", "--budget=1s");
+    generateFor(file, "--strategy=jtexpert", "--disable=seeding", "--strengthen=on", "--budget=1s");
     assertThat(notCovered(result("Lamp"))).containsExactly("s == null true open");
   }
 

@@ -52,7 +52,7 @@ class StubArgumentsTest extends CommandLineFixture {
 
   @Test
   void theArgumentsOfEachCallAreExpectedAndAChangeOfAnyOneIsNoticed() throws Exception {
-    assertThat(generate(UNIT, "--function", "deliver", "--assert-calls", "all"))
+    assertThat(generate(UNIT, "--function", "deliver", "--strict-checks", "all"))
         .as(said())
         .isZero();
     assertThat(suite("deliver"))

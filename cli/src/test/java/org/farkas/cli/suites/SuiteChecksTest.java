@@ -118,7 +118,7 @@ class SuiteChecksTest extends CommandLineFixture {
     assertThat(generate(twice)).as(said()).isZero();
     assertThat(passes(once, "CFLAGS=-O2")).as(made).isTrue();
     assertThat(made).containsPattern("-O0 .*-O2 ");
-    assertThat(generate(twice, "--assert-calls", "all")).as(said()).isZero();
+    assertThat(generate(twice, "--strict-checks", "all")).as(said()).isZero();
     assertThat(passes(once)).isFalse();
   }
 
@@ -179,7 +179,7 @@ class SuiteChecksTest extends CommandLineFixture {
 
   @Test
   void anUnknownChoiceOfCallsIsRefused() throws Exception {
-    assertThat(generate("int f(void) { return 1; }", "--assert-calls", "some")).isEqualTo(2);
-    assertThat(said()).contains("use commands or all");
+    assertThat(generate("int f(void) { return 1; }", "--strict-checks", "some")).isEqualTo(2);
+    assertThat(said()).contains("use on, off or all");
   }
 }

@@ -4,6 +4,7 @@ import static org.farkas.job.options.Values.bad;
 
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,6 +14,7 @@ import org.farkas.criteria.Criterion;
 import org.farkas.evolve.fitness.EvolutionOptions;
 import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.job.Work;
+import org.farkas.job.options.Checks;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.PublishedSystem;
 import org.farkas.job.options.RunOptions;
@@ -60,7 +62,7 @@ public final class JavaSettings {
         settings.has(Options.BUDGET),
         settings.convert(all -> all.all(Options.FIXTURES).stream().map(Fixture::parse).toList()),
         settings.convert(Samples::of),
-        settings.convert(RunOptions::assertsAllCalls),
+        settings.convert(all -> Checks.of(all, true)).allCalls(),
         settings.convert(JavaSettings::framework),
         settings.get(Options.INSTALL),
         settings.get(Options.ALLOW_EFFECTS),
@@ -103,24 +105,14 @@ public final class JavaSettings {
     if (foreign.isPresent() || !JavaStrategy.NAMES.contains(name)) {
       throw bad(
           "Java has no strategy '%s'"
-              .formatted(foreign.map(each -> each.names().getFirst()).orElse(name)),
+              .formatted(foreign.map(each -> each.name()).orElse(name)),
           "use portfolio, jtexpert or evolve; see farkas help strategies");
     }
-    EvolutionOptions options = RunOptions.evolution(settings);
+    List<Component> parts =
+        name.equals(JavaStrategy.JTEXPERT) ? List.of(Component.values()) : List.of();
     Set<Component> components = EnumSet.allOf(Component.class);
-    for (String parts : settings.all(Options.WITHOUT)) {
-      for (String part : parts.split(",", -1)) {
-        if (!name.equals(JavaStrategy.JTEXPERT)
-            || !components.removeIf(each -> each.label().equals(part))) {
-          throw bad(
-              "--without '%s' names no part of --strategy %s".formatted(part, name),
-              "jtexpert has "
-                  + Stream.of(Component.values())
-                      .map(Component::label)
-                      .collect(Collectors.joining(", ")));
-        }
-      }
-    }
+    components.removeAll(RunOptions.disabledParts(settings, parts, Component::label));
+    EvolutionOptions options = RunOptions.evolution(settings);
     return switch (name) {
       case JavaStrategy.JTEXPERT -> JtExpertSystem.strategy(components);
       case JavaStrategy.EVOLVE ->

@@ -59,13 +59,16 @@ public record RunRecord(
           Options.PRESET,
           Options.CMAKE_ARG,
           Options.CALLEES,
-          Options.FIXTURES,
+          Options.WITH,
+          Options.SCOPE,
+          Options.POSTCONDITION,
+          Options.WRAP,
+          Options.CONFIG,
           Options.EXISTING,
           Options.REQUIREMENTS,
           Options.REQUIRE,
           Options.REQUIRE_EXISTING,
           Options.INSTALL,
-          Options.ASSERT_CALLS,
           Options.STRICT_CHECKS);
 
   /** Whether later runs apply a value. Maven's goal {@code check} does not install for one run. */
@@ -75,7 +78,6 @@ public record RunRecord(
       return setting.text().equals("true");
     }
     return OF_SUITES.contains(option)
-        || option.group() == Option.Group.CODE
         || option.group() == Option.Group.INPUTS
         || (option.equals(Options.BUILD) && !isCommand(setting));
   }

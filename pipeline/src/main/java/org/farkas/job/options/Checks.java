@@ -20,11 +20,12 @@ public record Checks(boolean allCalls, boolean strictCalls, boolean pinsValues) 
    */
   public static Checks of(Settings settings, boolean strictByDefault) {
     String strict = settings.find(Options.STRICT_CHECKS).orElse(strictByDefault ? "on" : "off");
-    if (!strict.matches("on|off")) {
-      throw Values.bad("--strict-checks must be on or off, not '" + strict + "'", "");
-    }
-    boolean on = strict.equals("on");
-    return new Checks(
-        RunOptions.assertsAllCalls(settings), on && !settings.has(Options.ASSERT_CALLS), on);
+    return switch (strict) {
+      case "off" -> BASIC;
+      case "on" -> new Checks(false, true, true);
+      case "all" -> new Checks(true, false, true);
+      default ->
+          throw Values.bad("there is no --strict-checks '" + strict + "'", "use on, off or all");
+    };
   }
 }

@@ -33,13 +33,18 @@ public record Option<T>(
   public enum Group implements Trait {
     COMMON("Common options"),
     CODE("Code under test"),
-    RUN("The whole run"),
-    OWN_TESTS("The project's own tests"),
+    BUILDING("Building the code"),
+    COMMITTED("Keeping committed suites"),
+    REPORTS("Reports"),
+    OWN_TESTS("With --existing"),
     INPUTS("Inputs"),
     SEARCH("Search and suites"),
+    PARALLEL("Parallel runs"),
     STRATEGY_CHOICE("Strategies"),
-    ENUMERATION("With the criteria paths and k-paths"),
-    TUNING("Tuning of single strategies"),
+    LEVELLING("With --strategy levelling, cdg or levelling-cdg"),
+    TREES("With --strategy trees"),
+    EVOLVE("With --strategy evolve"),
+    ENUMERATION("With --criterion paths or k-paths"),
     OTHER("Other options");
 
     public final String title;
@@ -50,7 +55,7 @@ public record Option<T>(
 
     /** Whether it is in {@code farkas help strategies} instead of {@code farkas help generate}. */
     public boolean isForResearch() {
-      return this == STRATEGY_CHOICE || this == ENUMERATION || this == TUNING;
+      return List.of(STRATEGY_CHOICE, LEVELLING, TREES, EVOLVE, ENUMERATION).contains(this);
     }
   }
 

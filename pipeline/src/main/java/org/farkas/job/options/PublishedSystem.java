@@ -19,25 +19,25 @@ import org.jspecify.annotations.NullMarked;
  * A system of the five works. As a value of {@code --strategy}, its name stands for options, which
  * apply where the user gives no other value.
  *
- * @param names in lower case; the first is the usual one
+ * @param name in lower case
  * @param options the strategy first
  */
 @NullMarked
 public record PublishedSystem(
-    List<String> names, String title, boolean forC, boolean forJava, List<Setting> options) {
+    String name, String title, boolean forC, boolean forJava, List<Setting> options) {
   public static final List<PublishedSystem> ALL =
       List.of(
-          c("arc arc-b", "ARC: refinement and coarsening (Baluda et al. 2011)", "refine")
+          c("arc", "ARC: refinement and coarsening (Baluda et al. 2011)", "refine")
               .with(CRITERION, "branch"),
-          c("late-aliases la", "all paths with late aliases (Kosmatov 2008)", "portfolio")
+          c("late-aliases", "all paths with late aliases (Kosmatov 2008)", "portfolio")
               .with(CRITERION, "paths"),
           c("tiwari", "levelling, then control dependence (Tiwari 2014)", "levelling-cdg")
               .with(CRITERION, "condition"),
           c("tao", "TAO: execution trees as linear programs (Lapierre 1998)", "trees")
               .with(CRITERION, "unconstrained-edges"),
-          c("cpa-stdg cpa", "CPA-STDG: constraint programming (Sakti 2014)", "constraints"),
+          c("cpa-stdg", "CPA-STDG: constraint programming (Sakti 2014)", "constraints"),
           of(
-                  "csb-stdg csb",
+                  "csb-stdg",
                   "CSB-STDG: search with a relaxed model (Sakti 2014)",
                   true,
                   true,
@@ -49,19 +49,19 @@ public record PublishedSystem(
               .with(FITNESS, "dl")
               .with(DISABLE, "extra-steps,seeding")
               .with(CRITERION, "branch"),
-          c("egaf-stdg egaf", "EGAF-STDG: a genetic algorithm on schemas (Sakti 2014)", "evolve")
+          c("egaf-stdg", "EGAF-STDG: a genetic algorithm on schemas (Sakti 2014)", "evolve")
               .with(ALGORITHM, "egaf")
               .with(FITNESS, "rr")
               .with(DISABLE, "extra-steps,seeding")
               .with(CRITERION, "branch"),
-          java("jtexpert ig-pr-ioocc", "JTExpert: sequences of calls (Sakti 2014)"),
+          java("jtexpert", "JTExpert: sequences of calls (Sakti 2014)"),
           java("jtexpert-exceptions", "exception-oriented JTExpert (Sakti 2014)")
               .with(CRITERION, "exceptions"));
 
   /** The system that a value of {@code --strategy} names, in any case. */
   public static Optional<PublishedSystem> named(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
-    return ALL.stream().filter(each -> each.names.contains(lower)).findFirst();
+    return ALL.stream().filter(each -> each.name.equals(lower)).findFirst();
   }
 
   public String languages() {
@@ -84,18 +84,18 @@ public record PublishedSystem(
         .collect(Collectors.joining(" "));
   }
 
-  private static PublishedSystem c(String names, String title, String strategy) {
-    return of(names, title, /* forC= */ true, /* forJava= */ false, strategy);
+  private static PublishedSystem c(String name, String title, String strategy) {
+    return of(name, title, /* forC= */ true, /* forJava= */ false, strategy);
   }
 
-  private static PublishedSystem java(String names, String title) {
-    return of(names, title, /* forC= */ false, /* forJava= */ true, "jtexpert");
+  private static PublishedSystem java(String name, String title) {
+    return of(name, title, /* forC= */ false, /* forJava= */ true, "jtexpert");
   }
 
   private static PublishedSystem of(
-      String names, String title, boolean forC, boolean forJava, String strategy) {
+      String name, String title, boolean forC, boolean forJava, String strategy) {
     return new PublishedSystem(
-        List.of(names.split(" ", -1)),
+        name,
         title,
         forC,
         forJava,
@@ -105,6 +105,6 @@ public record PublishedSystem(
   private PublishedSystem with(Option<?> option, String value) {
     List<Setting> more =
         Stream.concat(options.stream(), Stream.of(new Setting(option, value))).toList();
-    return new PublishedSystem(names, title, forC, forJava, more);
+    return new PublishedSystem(name, title, forC, forJava, more);
   }
 }

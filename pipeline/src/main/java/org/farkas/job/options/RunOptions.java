@@ -40,17 +40,13 @@ public final class RunOptions {
     boolean deterministic = settings.get(Options.DETERMINISTIC);
     int jobs = jobs(settings, 1);
     boolean spare = !deterministic && Runtime.getRuntime().availableProcessors() >= 2 * jobs;
-    int workers = threads(settings, Options.WORKERS, spare ? 2 : 1);
-    if (workers > 1 && deterministic) {
-      throw bad("--deterministic needs a single worker", "remove --workers or --deterministic");
-    }
     long budgetMillis = settings.get(Options.BUDGET);
     return new Work(
         budgetMillis,
         deterministic,
         settings.get(Options.SEED),
         jobs,
-        workers,
+        spare ? 2 : 1,
         minimisation(settings.get(Options.MINIMISE), budgetMillis),
         strengthens(settings));
   }
@@ -72,13 +68,9 @@ public final class RunOptions {
   }
 
   public static int jobs(Settings settings, int otherwise) {
-    return threads(settings, Options.JOBS, otherwise);
-  }
-
-  private static int threads(Settings settings, Option<Integer> option, int otherwise) {
     return settings
-        .find(option)
-        .map(count -> Values.between(option, count, 1, MOST_THREADS))
+        .find(Options.JOBS)
+        .map(count -> Values.between(Options.JOBS, count, 1, MOST_THREADS))
         .orElse(otherwise);
   }
 
@@ -135,13 +127,8 @@ public final class RunOptions {
       throw bad("--evaluations is for --strategy evolve", "add --strategy evolve");
     }
     Set<Adaptation> disabled = EnumSet.noneOf(Adaptation.class);
-    for (String parts : settings.all(Options.DISABLE)) {
-      if (!settings.get(Options.STRATEGY).equals("evolve")) {
-        throw bad("--disable is for --strategy evolve", "add --strategy evolve");
-      }
-      for (String part : parts.split(",", -1)) {
-        disabled.add(named(part, Options.DISABLE, List.of(Adaptation.values()), Adaptation::label));
-      }
+    if (settings.get(Options.STRATEGY).equals("evolve")) {
+      disabled.addAll(disabledParts(settings, List.of(Adaptation.values()), Adaptation::label));
     }
     List<String> algorithms = List.of("annealing", "ea", "dcs-et", "egaf", "avm");
     List<FitnessFunction> functions = List.of(FitnessFunction.values());
@@ -153,6 +140,24 @@ public final class RunOptions {
         settings
             .find(Options.EVALUATIONS)
             .map(it -> Values.between(Options.EVALUATIONS, it, 1, Integer.MAX_VALUE)));
+  }
+
+  /**
+   * Reads {@code --disable}.
+   *
+   * @param parts those that the chosen strategy has
+   */
+  public static <T> List<T> disabledParts(
+      Settings settings, List<T> parts, Function<T, String> label) {
+    if (parts.isEmpty() && settings.has(Options.DISABLE)) {
+      throw bad(
+          "--strategy %s has no part for --disable".formatted(settings.get(Options.STRATEGY)),
+          "use it with refine or evolve for C and C++, or with jtexpert for Java");
+    }
+    return settings.all(Options.DISABLE).stream()
+        .flatMap(names -> Stream.of(names.split(",", -1)))
+        .map(name -> named(name, Options.DISABLE, parts, label))
+        .toList();
   }
 
   private static <T> Optional<T> chosen(
@@ -170,14 +175,5 @@ public final class RunOptions {
                 bad(
                     "%s has no value '%s'".formatted(option, name),
                     "take one of " + all.stream().map(label).collect(Collectors.joining(", "))));
-  }
-
-  /** Whether the tests count all calls of stubs, and not only commands. */
-  public static boolean assertsAllCalls(Settings settings) {
-    String name = settings.get(Options.ASSERT_CALLS);
-    if (!name.matches("commands|all")) {
-      throw bad("there is no --assert-calls '" + name + "'", "use commands or all");
-    }
-    return name.equals("all");
   }
 }

@@ -145,15 +145,8 @@ public final class Strategies {
             SEARCHES.entrySet().stream()
                 .map(
                     each -> new Strategy(each.getKey(), each.getValue(), Strategy.RandomUse.FIRST)),
-            Stream.of(ArcSystem.strategy(), ArcSystem.withoutCoarsening()))
+            Stream.of(ArcSystem.strategy()))
         .toList();
-  }
-
-  /** The portfolio, joined by other searches when it stalls: to measure whether they help. */
-  public static Strategy portfolioWith(Strategy other) {
-    List<Search.Factory> all = new ArrayList<>(SEARCHES.get(DEFAULT));
-    other.searches().forEach(each -> all.add(LateSearch.after(400, each)));
-    return new Strategy(DEFAULT + "+" + other.name(), all, Strategy.RandomUse.FIRST);
   }
 
   /** Repeats a committed proof for the targets of a task in a project run. It searches nothing. */

@@ -260,7 +260,7 @@ class CppAssertionsTest extends CppFixture {
   @InTier(Tier.ALL)
   @Unstrengthened
   void allCallsAreCountedOnRequest() throws IOException {
-    generated(TILL, "--function", "Till::add", "--assert-calls", "all");
+    generated(TILL, "--function", "Till::add", "--strict-checks", "all");
 
     assertThat(suite("Till_add"))
         .contains(

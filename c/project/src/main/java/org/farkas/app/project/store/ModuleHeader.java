@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * @param headers the other files whose functions it tests
  * @param build how its suite is built; empty or one
  * @param program a hash of the flags and linked files for which the suite was written
- * @param allCalls whether it was written with {@code --assert-calls all}
+ * @param allCalls whether it was written with {@code --strict-checks all}
  * @param stubbed the functions that {@code --callees auto} must not link
  */
 @NullMarked
