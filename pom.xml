@@ -6,7 +6,7 @@
 
   <groupId>org.farkas</groupId>
   <artifactId>farkas</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Farkas</name>
   <description>Generates and proves coverage tests for C, C++ and Java.</description>
@@ -48,6 +48,9 @@
     <maven.compiler.release>${jdk.version}</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- For the version that Farkas prints. scripts/environment.sh sets it in a Git clone. -->
+    <farkas.commit/>
 
     <!-- FAST, GATE or ALL; the tests' TierFilter reads it. -->
     <farkas.tier>FAST</farkas.tier>

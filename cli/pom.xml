@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.farkas</groupId>
     <artifactId>farkas</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>farkas-cli</artifactId>
@@ -124,6 +124,7 @@
             </manifest>
             <manifestEntries>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+              <Farkas-Commit>${farkas.commit}</Farkas-Commit>
             </manifestEntries>
           </archive>
         </configuration>

@@ -229,6 +229,19 @@ with_build_lock() {
   ) 9>"$root/target/build.lock"
 }
 
+# source_commit: prints the commit of this clone, with "-modified" if the jar's sources differ from
+# it. It prints nothing without Git. The commit is no part of the fingerprint, so a commit that
+# changes no source causes no build.
+source_commit() {
+  local commit
+  [ -e "$root/.git" ] || return 0
+  commit=$(git -C "$root" rev-parse --short=9 HEAD 2>/dev/null) || return 0
+  if [ -n "$(git -C "$root" --no-optional-locks status --porcelain -- "${jar_sources[@]}")" ]; then
+    commit+=-modified
+  fi
+  printf '%s\n' "$commit"
+}
+
 # package_jar ARGUMENT...: Maven's `package` without tests. A Farkas that runs keeps the old jar,
 # for it is unlinked, not overwritten. The stamp tells the sources as they were at its begin, so that
 # what changes while it runs is seen.
@@ -237,7 +250,7 @@ package_jar() {
   rm -f "$jar" "${jar%/*}"/lib/farkas-*.jar "$stamp" "$own_start_cache" || return 5
   local sources
   sources=$(fingerprint) || return 5
-  compiling_maven -Dmaven.test.skip=true "$@" package || return
+  compiling_maven -Dmaven.test.skip=true "-Dfarkas.commit=$(source_commit)" "$@" package || return
   printf '%s\n' "$sources" >"$stamp"
 }
 

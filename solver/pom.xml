@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.farkas</groupId>
     <artifactId>farkas</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>farkas-solver</artifactId>

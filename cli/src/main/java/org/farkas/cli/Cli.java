@@ -15,7 +15,7 @@ import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Interruption;
 import org.farkas.job.Suggestions;
-import org.farkas.job.Version;
+import org.farkas.job.Installation;
 import org.farkas.job.options.Values;
 import org.farkas.job.output.OutputLock;
 import org.farkas.report.console.Style;
@@ -106,7 +106,7 @@ public final class Cli {
         return ExitStatus.DECIDED;
       }
       if (parsed.isVersionHelpRequested()) {
-        session.console().print("farkas " + Version.text() + "\n");
+        session.console().print("farkas " + Installation.version() + "\n");
         return ExitStatus.DECIDED;
       }
       Platform.current().requireSupported();

@@ -6,7 +6,7 @@ import org.farkas.app.board.Boards;
 import org.farkas.app.c.DoctorJob;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
-import org.farkas.job.Version;
+import org.farkas.job.Installation;
 import org.farkas.replay.EnvironmentCheck;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,7 +51,7 @@ final class DoctorCommand extends Subcommand {
     }
     List<EnvironmentCheck> checks = new ArrayList<>(DoctorJob.run());
     checks.addAll(Boards.checks());
-    StringBuilder text = new StringBuilder("farkas " + Version.text() + "\n");
+    StringBuilder text = new StringBuilder("farkas " + Installation.version() + "\n");
     int width = checks.stream().mapToInt(check -> check.name().length()).max().orElse(0);
     for (EnvironmentCheck check : checks) {
       text.append(

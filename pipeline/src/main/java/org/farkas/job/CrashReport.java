@@ -75,7 +75,7 @@ public final class CrashReport {
   public static String header(List<String> arguments) {
     return "Farkas %s\nJava %s (%s), %s %s %s, %d processors, %d MiB of heap\narguments: %s\n"
         .formatted(
-            Version.text(),
+            Installation.version(),
             System.getProperty("java.version"),
             System.getProperty("java.vendor"),
             System.getProperty("os.name"),

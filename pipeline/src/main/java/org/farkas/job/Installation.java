@@ -1,6 +1,7 @@
 package org.farkas.job;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -11,6 +12,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DebugLog;
 import org.farkas.report.coverage.Evidence;
@@ -40,6 +44,27 @@ public final class Installation {
                 System.getProperty("os.arch")),
         jars.stream().map(Installation::name).toList(),
         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+  }
+
+  /**
+   * The version for people, such as {@code 0.2.0 (commit 1a2b3c4d5)}. Only a build in a Git clone
+   * knows its commit. Stored results hold {@link Version#text}, which does not change with it.
+   */
+  public static String version() {
+    return Version.text() + commit().map(" (commit %s)"::formatted).orElse("");
+  }
+
+  /** The manifest of the command's own jar has it. That jar is the first of the class path. */
+  private static Optional<String> commit() {
+    try (InputStream manifest = ClassLoader.getSystemResourceAsStream(JarFile.MANIFEST_NAME)) {
+      return manifest == null
+          ? Optional.empty()
+          : Optional.ofNullable(new Manifest(manifest).getMainAttributes().getValue("Farkas-Commit"))
+              .filter(it -> !it.isBlank());
+    } catch (IOException e) {
+      DebugLog.failure("cannot read the manifest", e);
+      return Optional.empty();
+    }
   }
 
   /** The class path names only the first jar, whose manifest names the others. */

@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import java.util.List;
+import org.farkas.testing.Tools;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +49,10 @@ class BuildStampTest {
   })
   void onlyAChangeOfNamesOrContentsNeedsABuild(String change, String verdict)
       throws IOException, InterruptedException {
+    assertThat(run(change)).containsExactly(verdict);
+  }
+
+  private List<String> run(String change) throws IOException, InterruptedException {
     String environment = Path.of("../scripts/environment.sh").toAbsolutePath().toString();
     Process process =
         new ProcessBuilder("bash", "-c", SCRIPT, "bash", environment, change)
@@ -53,7 +60,28 @@ class BuildStampTest {
             .redirectErrorStream(true)
             .start();
 
-    assertThat(process.inputReader().lines()).containsExactly(verdict);
+    List<String> lines = process.inputReader().lines().toList();
     assertThat(process.waitFor()).isZero();
+    return lines;
+  }
+
+  @Test
+  void aBuildKnowsItsCommitOnlyInACloneAndACommitAloneNeedsNoBuild()
+      throws IOException, InterruptedException {
+    Tools.require("git");
+    String steps =
+        """
+        echo "without Git: $(source_commit)"
+        commit() { git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m "$1"; }
+        git init -q . && git add "${jar_sources[@]}" && commit first
+        echo two >$file
+        echo "edited: $(source_commit)"
+        echo one >$file
+        commit second
+        [ "$(source_commit)" = "$(git rev-parse --short=9 HEAD)" ] && echo "clean: HEAD"
+        """;
+
+    assertThat(String.join("\n", run(steps)))
+        .matches("without Git: \nedited: [0-9a-f]{9}-modified\nclean: HEAD\ncurrent");
   }
 }

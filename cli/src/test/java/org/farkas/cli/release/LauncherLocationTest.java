@@ -26,7 +26,7 @@ class LauncherLocationTest {
     Files.createSymbolicLink(bin.resolve("farkas"), Path.of("../first"));
 
     assertThat(run(folder, "env", "FARKAS_NO_BUILD=1", "my bin/farkas", "--version"))
-        .matches("farkas \\d\\S*\n");
+        .matches("farkas \\d\\S*( \\(commit \\S+\\))?\n");
   }
 
   /** The origin is a new repository with the files as they are, so no Git history is needed. */

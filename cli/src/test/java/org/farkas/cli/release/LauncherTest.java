@@ -17,20 +17,21 @@ import org.junit.jupiter.api.io.TempDir;
 @InTier(Tier.GATE)
 class LauncherTest {
   private static final Path ROOT = checkout();
+  private static final String VERSION = "farkas \\d[\\d.]+( \\(commit \\S+\\))?\n";
 
   @TempDir Path scratch;
 
   @Test
   void aCacheForQuickerStartsThatIsNoneChangesNothing() throws Exception {
     Path cache = Files.writeString(scratch.resolve("start.aot"), "this is no cache\n".repeat(999));
-    assertThat(output(cache, "")).isEqualTo("farkas 0.1.0\n");
+    assertThat(output(cache, "")).matches(VERSION);
   }
 
   @Test
   void noCacheAndOtherJavaOptionsChangeNothing() throws Exception {
     Path cache = Files.createFile(scratch.resolve("start.aot")); // as where Java can make none
-    assertThat(output(cache, "")).isEqualTo("farkas 0.1.0\n");
-    assertThat(output(cache, "-Xmx300m -XX:-UseCompactObjectHeaders")).isEqualTo("farkas 0.1.0\n");
+    assertThat(output(cache, "")).matches(VERSION);
+    assertThat(output(cache, "-Xmx300m -XX:-UseCompactObjectHeaders")).matches(VERSION);
   }
 
   @Test

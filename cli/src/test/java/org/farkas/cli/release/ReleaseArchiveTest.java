@@ -142,7 +142,7 @@ class ReleaseArchiveTest {
   @Test
   void javaAcceptsTheStartCacheInTheNewLocation() throws Exception {
     assertThat(asUser("FARKAS_JAVA_OPTS=-XX:AOTMode=on farkas --version"))
-        .matches("farkas \\d\\S*\n");
+        .matches("farkas \\d\\S*( \\(commit \\S+\\))?\n");
   }
 
   @Test
