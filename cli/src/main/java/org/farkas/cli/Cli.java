@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
@@ -41,6 +42,7 @@ public final class Cli {
       int end = arguments.indexOf("--");
       List<String> own = end < 0 ? arguments : arguments.subList(0, end);
       List<String> clangFlags = end < 0 ? List.of() : arguments.subList(end + 1, arguments.size());
+      RemovedOptions.refuseIn(own);
       Session session =
           new Session(console, engines, budget, BuildFlags.normalize(clangFlags, Path.of("")));
       Optional<GenerateCommand.Line> plain = GenerateCommand.Line.plain(own);

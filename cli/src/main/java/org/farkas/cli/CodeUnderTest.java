@@ -5,6 +5,7 @@ import static org.farkas.job.options.Values.bad;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.jvm.JavaInput;
@@ -38,14 +39,14 @@ record CodeUnderTest(Optional<Path> path, boolean isJava, RunConfiguration confi
           : DiagnosticException.user("file-missing", "there is no file " + path, "");
     }
     Optional<ConfigurationFile> found =
-        RunConfiguration.find(given, path, Optional.of(ProjectSources.home(path)));
+        RunConfiguration.find(given, path, Optional.of(ProjectSources.home(path))).map(RemovedOptions::readConfiguration);
     return new CodeUnderTest(
         Optional.of(path), false, RunConfiguration.of(Option.Language.C, given, found));
   }
 
   private static CodeUnderTest java(Optional<Path> path, Settings given) {
     Optional<ConfigurationFile> found =
-        RunConfiguration.find(given, path.orElse(Path.of("")), Optional.empty());
+        RunConfiguration.find(given, path.orElse(Path.of("")), Optional.empty()).map(RemovedOptions::readConfiguration);
     return new CodeUnderTest(path, true, RunConfiguration.of(Option.Language.JAVA, given, found));
   }
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.board.Boards;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
@@ -128,10 +129,10 @@ final class RunCommand extends Subcommand {
 
   /** The file of the working folder, or else the nearest one above the output folder. */
   static Optional<ConfigurationFile> configuration(Settings given, Path out) {
-    return RunConfiguration.find(given, Path.of("."), Optional.empty())
+    return RunConfiguration.find(given, Path.of("."), Optional.empty()).map(RemovedOptions::readConfiguration)
         .or(
             () ->
                 RunConfiguration.find(
-                    given, out.resolveSibling(ConfigurationFile.NAME), Optional.empty()));
+                    given, out.resolveSibling(ConfigurationFile.NAME), Optional.empty()).map(RemovedOptions::readConfiguration));
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
@@ -86,12 +87,12 @@ class RunOptionsTest {
     Path atRoot = file("farkas.yaml", "");
     file("src/farkas.yaml", "");
     assertThat(
-            RunConfiguration.find(Settings.NONE, source, Optional.of(root))
+            RunConfiguration.find(Settings.NONE, source, Optional.of(root)).map(RemovedOptions::readConfiguration)
                 .map(ConfigurationFile::file))
         .contains(atRoot);
     Path beside = file("src/deep/farkas.yaml", "");
     assertThat(
-            RunConfiguration.find(Settings.NONE, source, Optional.of(root))
+            RunConfiguration.find(Settings.NONE, source, Optional.of(root)).map(RemovedOptions::readConfiguration)
                 .map(ConfigurationFile::file))
         .contains(beside);
   }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.certify.CertificateChecks;
 import org.farkas.app.committed.StoredOptions;
 import org.farkas.app.config.RunConfiguration;
@@ -83,7 +84,7 @@ public final class PluginMain {
 
   private static RunConfiguration configuration(Settings given, Path root) {
     return RunConfiguration.of(
-        Option.Language.JAVA, given, RunConfiguration.find(given, root, Optional.empty()));
+        Option.Language.JAVA, given, RunConfiguration.find(given, root, Optional.empty()).map(RemovedOptions::readConfiguration));
   }
 
   private static ExitStatus generate(

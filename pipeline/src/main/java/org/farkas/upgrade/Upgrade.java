@@ -33,6 +33,7 @@ public final class Upgrade {
    */
   public Upgrade(List<Step> ofLanguages, UserInterface user, Budget budget) {
     List<Step> all = new ArrayList<>();
+    all.add(new StoredOptionNames());
     all.addAll(ofLanguages);
     all.add(new FolderFormat());
     this.steps = List.copyOf(all);

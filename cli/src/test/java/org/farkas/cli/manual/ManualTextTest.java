@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.cli.MessageOptionsTest;
 import org.farkas.cli.manual.ManualPage.Block;
@@ -124,7 +125,7 @@ class ManualTextTest {
       Files.writeString(file, "");
     }
     Path file = Files.writeString(project.resolve(ConfigurationFile.NAME), text);
-    ConfigurationFile.read(file).justifications();
+    RemovedOptions.readConfiguration(file).justifications();
   }
 
   @Test

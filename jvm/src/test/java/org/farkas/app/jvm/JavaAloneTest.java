@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.spi.ToolProvider;
+import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
@@ -55,7 +56,7 @@ class JavaAloneTest {
         RunConfiguration.of(
             Option.Language.JAVA,
             Settings.NONE,
-            RunConfiguration.find(Settings.NONE, source, Optional.empty()));
+            RunConfiguration.find(Settings.NONE, source, Optional.empty()).map(RemovedOptions::readConfiguration));
     Settings settings = configuration.settings();
 
     JavaJob.Result outcome =

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * Checks that a {@code farkas.yaml} has only known keys, each in its place, and names real files.
  */
 @NullMarked
-record ConfigurationCheck(ConfigurationFile configuration) {
+record ConfigurationCheck(ConfigurationFile configuration, Consumer<ConfigurationFile.Entry> screen) {
   void check(YamlNode.Mapping top) {
     check(top, Level.PROJECT);
     configuration.boards(); // checks their keys and values
@@ -76,6 +77,7 @@ record ConfigurationCheck(ConfigurationFile configuration) {
 
   private void check(YamlNode.Mapping section, Level level) {
     List<String> known = keys(level);
+    section.members().forEach((key, node) -> screen.accept(new ConfigurationFile.Entry(key, scalars(node), section.placeOf(key))));
     for (String key : section.members().keySet()) {
       boolean holdsAnchors = level == Level.PROJECT && key.matches("(x-|\\.).+");
       if (!known.contains(key) && !holdsAnchors) {
@@ -84,6 +86,14 @@ record ConfigurationCheck(ConfigurationFile configuration) {
     }
     configuration.settings(section); // checks the forms of the values
     ConfigurationFile.texts(section);
+  }
+
+  private static List<String> scalars(YamlNode node) {
+    return switch (node) {
+      case YamlNode.Scalar scalar -> List.of(scalar.text());
+      case YamlNode.Sequence list -> list.members().stream().flatMap(it -> scalars(it).stream()).toList();
+      case YamlNode.Mapping _ -> List.of();
+    };
   }
 
   private static DiagnosticException unknown(String key, SourceSpan where, Level level) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
@@ -33,6 +34,13 @@ public final class ConfigurationFile {
   static final String JUSTIFY = "justify";
   static final String BOARDS = "boards";
 
+  /**
+   * A key of the top level, of a file or of a function.
+   *
+   * @param values its value, or the members of its list; none for a mapping
+   */
+  public record Entry(String key, List<String> values, SourceSpan where) {}
+
   private final Path file;
   private final YamlNode.Mapping top;
 
@@ -44,11 +52,12 @@ public final class ConfigurationFile {
   /**
    * Reads a file.
    *
+   * @param screen sees each entry before that is checked, and may refuse it
    * @throws DiagnosticException if it is none, or says what is not understood
    */
-  public static ConfigurationFile read(Path file) {
+  public static ConfigurationFile read(Path file, Consumer<Entry> screen) {
     ConfigurationFile result = new ConfigurationFile(file, YamlReader.read(file));
-    new ConfigurationCheck(result).check(result.top);
+    new ConfigurationCheck(result, screen).check(result.top);
     return result;
   }
 

@@ -44,14 +44,14 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
   }
 
   /**
-   * Reads the file that {@code --config} names. Without that option, a folder has only its own
+   * Finds the file that {@code --config} names. Without that option, a folder has only its own
    * {@code farkas.yaml}. Any other path has the first one that is beside it, in the root of its
    * project, or in a folder above it in its repository.
    *
    * @param path the code under test
    * @param root absolute; empty if the language does not derive a root from the path
    */
-  public static Optional<ConfigurationFile> find(Settings given, Path path, Optional<Path> root) {
+  public static Optional<Path> find(Settings given, Path path, Optional<Path> root) {
     String named = given.get(Options.CONFIG);
     if (named.equals("none")) {
       return Optional.empty();
@@ -60,8 +60,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
       return folders(path, root.map(RunConfiguration::fromWorkingFolder))
           .map(folder -> folder.resolve(ConfigurationFile.NAME))
           .filter(Files::isRegularFile)
-          .findFirst()
-          .map(ConfigurationFile::read);
+          .findFirst();
     }
     if (!Files.isRegularFile(Values.path(named))) {
       throw DiagnosticException.user(
@@ -69,7 +68,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
           "there is no file " + Values.path(named),
           "use --config none to run without a configuration file");
     }
-    return Optional.of(ConfigurationFile.read(Values.path(named)));
+    return Optional.of(Values.path(named));
   }
 
   private static Stream<Path> folders(Path path, Optional<Path> root) {

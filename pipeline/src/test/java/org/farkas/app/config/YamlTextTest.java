@@ -17,7 +17,7 @@ class YamlTextTest {
   @TempDir Path folder;
 
   private ConfigurationFile read(String text) throws IOException {
-    return ConfigurationFile.read(Files.writeString(folder.resolve("farkas.yaml"), text));
+    return ConfigurationFile.read(Files.writeString(folder.resolve("farkas.yaml"), text), _ -> {});
   }
 
   private List<String> arguments(String text) throws IOException {
