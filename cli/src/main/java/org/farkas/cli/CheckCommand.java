@@ -30,7 +30,9 @@ import picocli.CommandLine.Model.CommandSpec;
     description = {
       "Runs the committed suites, and checks the proofs and --require. It changes no committed"
           + " file.",
-      "PATH and the options default to those that farkas generate has stored. So that a script can give both commands the same options, check also accepts those of generate that change no committed file."
+      "PATH and the options default to those that farkas generate has stored. So that a script can"
+          + " give both commands the same options, check also accepts those of generate that change"
+          + " no committed file."
     },
     customSynopsis = "farkas check [OPTION]... [PATH] [-- CLANG-FLAG...]")
 @NullMarked

@@ -5,7 +5,6 @@ import static org.farkas.job.options.Values.bad;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.jvm.JavaInput;
@@ -15,6 +14,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
+import org.farkas.upgrade.RemovedOptions;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,14 +39,16 @@ record CodeUnderTest(Optional<Path> path, boolean isJava, RunConfiguration confi
           : DiagnosticException.user("file-missing", "there is no file " + path, "");
     }
     Optional<ConfigurationFile> found =
-        RunConfiguration.find(given, path, Optional.of(ProjectSources.home(path))).map(RemovedOptions::readConfiguration);
+        RunConfiguration.find(given, path, Optional.of(ProjectSources.home(path)))
+            .map(RemovedOptions::readConfiguration);
     return new CodeUnderTest(
         Optional.of(path), false, RunConfiguration.of(Option.Language.C, given, found));
   }
 
   private static CodeUnderTest java(Optional<Path> path, Settings given) {
     Optional<ConfigurationFile> found =
-        RunConfiguration.find(given, path.orElse(Path.of("")), Optional.empty()).map(RemovedOptions::readConfiguration);
+        RunConfiguration.find(given, path.orElse(Path.of("")), Optional.empty())
+            .map(RemovedOptions::readConfiguration);
     return new CodeUnderTest(path, true, RunConfiguration.of(Option.Language.JAVA, given, found));
   }
 

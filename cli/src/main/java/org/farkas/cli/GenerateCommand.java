@@ -19,7 +19,8 @@ import picocli.CommandLine.Model.CommandSpec;
 @Command(
     name = "generate",
     description = {
-      "Generates tests for C, C++ and Java code, and proves which coverage targets no test can reach.",
+      "Generates tests for C, C++ and Java code, and proves which coverage targets no test can"
+          + " reach.",
       "C and C++: PATH is a file, a folder or a compile_commands.json. Each file gets one suite.",
       "Java: PATH is a source file, a jar, a folder or a Maven or Gradle project.",
       "Everything after -- goes to clang, such as -Iinclude or -DNDEBUG."

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.board.Boards;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
@@ -26,6 +25,7 @@ import org.farkas.report.BoardRun;
 import org.farkas.report.BoardTrace;
 import org.farkas.report.console.BoardTraceText;
 import org.farkas.report.console.RunText;
+import org.farkas.upgrade.RemovedOptions;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -129,10 +129,12 @@ final class RunCommand extends Subcommand {
 
   /** The file of the working folder, or else the nearest one above the output folder. */
   static Optional<ConfigurationFile> configuration(Settings given, Path out) {
-    return RunConfiguration.find(given, Path.of("."), Optional.empty()).map(RemovedOptions::readConfiguration)
+    return RunConfiguration.find(given, Path.of("."), Optional.empty())
+        .map(RemovedOptions::readConfiguration)
         .or(
             () ->
                 RunConfiguration.find(
-                    given, out.resolveSibling(ConfigurationFile.NAME), Optional.empty()).map(RemovedOptions::readConfiguration));
+                        given, out.resolveSibling(ConfigurationFile.NAME), Optional.empty())
+                    .map(RemovedOptions::readConfiguration));
   }
 }

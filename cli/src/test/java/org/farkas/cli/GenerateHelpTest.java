@@ -41,8 +41,7 @@ class GenerateHelpTest extends CommandLineFixture {
   @Test
   void bothHelpsFitInAHundredColumns() {
     for (String topic : List.of("generate", "strategies")) {
-      assertThat(help(topic).lines())
-          .allMatch(line -> line.length() <= 100);
+      assertThat(help(topic).lines()).allMatch(line -> line.length() <= 100);
     }
   }
 
@@ -113,8 +112,7 @@ class GenerateHelpTest extends CommandLineFixture {
   void theBudgetStatesBothDefaults() {
     String text = help("generate").replaceAll("\\s+", " ");
     assertThat(text.substring(text.indexOf("--budget="), text.indexOf("--strengthen=")))
-        .contains(
-            Settings.NONE.get(Options.BUDGET) / 1000 + "s each");
+        .contains(Settings.NONE.get(Options.BUDGET) / 1000 + "s each");
     assertThat(text.substring(text.indexOf("--total-budget="), text.indexOf("--existing")))
         .contains(" " + ProjectQueue.MILLIS_PER_FUNCTION / 1000 + "s per function");
   }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
@@ -24,6 +23,7 @@ import org.farkas.job.Version;
 import org.farkas.job.options.Settings;
 import org.farkas.report.ProjectReport;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.upgrade.RemovedOptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,12 +87,14 @@ class RunOptionsTest {
     Path atRoot = file("farkas.yaml", "");
     file("src/farkas.yaml", "");
     assertThat(
-            RunConfiguration.find(Settings.NONE, source, Optional.of(root)).map(RemovedOptions::readConfiguration)
+            RunConfiguration.find(Settings.NONE, source, Optional.of(root))
+                .map(RemovedOptions::readConfiguration)
                 .map(ConfigurationFile::file))
         .contains(atRoot);
     Path beside = file("src/deep/farkas.yaml", "");
     assertThat(
-            RunConfiguration.find(Settings.NONE, source, Optional.of(root)).map(RemovedOptions::readConfiguration)
+            RunConfiguration.find(Settings.NONE, source, Optional.of(root))
+                .map(RemovedOptions::readConfiguration)
                 .map(ConfigurationFile::file))
         .contains(beside);
   }

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.certify.CertificateChecks;
 import org.farkas.app.committed.StoredOptions;
 import org.farkas.app.config.RunConfiguration;
@@ -24,6 +23,7 @@ import org.farkas.job.output.OutputLock;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.console.ProjectSummary;
 import org.farkas.report.console.Style;
+import org.farkas.upgrade.RemovedOptions;
 import org.farkas.upgrade.Upgrade;
 import org.farkas.upgrade.jvm.JavaSteps;
 import org.jspecify.annotations.NullMarked;
@@ -84,7 +84,10 @@ public final class PluginMain {
 
   private static RunConfiguration configuration(Settings given, Path root) {
     return RunConfiguration.of(
-        Option.Language.JAVA, given, RunConfiguration.find(given, root, Optional.empty()).map(RemovedOptions::readConfiguration));
+        Option.Language.JAVA,
+        given,
+        RunConfiguration.find(given, root, Optional.empty())
+            .map(RemovedOptions::readConfiguration));
   }
 
   private static ExitStatus generate(

@@ -59,7 +59,8 @@ public final class Installation {
     try (InputStream manifest = ClassLoader.getSystemResourceAsStream(JarFile.MANIFEST_NAME)) {
       return manifest == null
           ? Optional.empty()
-          : Optional.ofNullable(new Manifest(manifest).getMainAttributes().getValue("Farkas-Commit"))
+          : Optional.ofNullable(
+                  new Manifest(manifest).getMainAttributes().getValue("Farkas-Commit"))
               .filter(it -> !it.isBlank());
     } catch (IOException e) {
       DebugLog.failure("cannot read the manifest", e);

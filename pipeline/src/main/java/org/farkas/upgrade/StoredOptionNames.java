@@ -63,7 +63,8 @@ final class StoredOptionNames implements Step {
     }
     for (Setting setting : added) {
       String name = setting.option().name();
-      if (setting.option().form() == Option.Form.LIST && options.get(name) instanceof ArrayNode list) {
+      if (setting.option().form() == Option.Form.LIST
+          && options.get(name) instanceof ArrayNode list) {
         list.add(setting.text());
       } else {
         options.putArray(name).add(setting.text());

@@ -27,7 +27,8 @@ public final class GenerateHelp {
       }
     }
     return text
-        + "\nAll criteria, and the options of single strategies: farkas help strategies\n" + "More about each option: docs/reference/commands.md\n";
+        + "\nAll criteria, and the options of single strategies: farkas help strategies\n"
+        + "More about each option: docs/reference/commands.md\n";
   }
 
   private static String firstScreen(CommandLine command, Style style) {

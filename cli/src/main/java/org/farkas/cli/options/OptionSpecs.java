@@ -44,7 +44,8 @@ public final class OptionSpecs {
   }
 
   /** The same with further options, which the help does not list. */
-  public static CommandSpec withHidden(List<Option<?>> listed, Map<Option<?>, String> help, List<Option<?>> hidden) {
+  public static CommandSpec withHidden(
+      List<Option<?>> listed, Map<Option<?>, String> help, List<Option<?>> hidden) {
     CommandSpec mixin = of(listed, help);
     of(hidden).options().forEach(it -> mixin.addOption(it.toBuilder().hidden(true).build()));
     return mixin;

@@ -39,9 +39,7 @@ public final class StrategyHelp {
 
             """);
     for (PublishedSystem each : PublishedSystem.ALL) {
-      text.append(
-          "%s (%s) - %s\n"
-              .formatted(each.name(), each.languages(), each.title()));
+      text.append("%s (%s) - %s\n".formatted(each.name(), each.languages(), each.title()));
       text.append(style.wrap(each.commandLine(), "    ", "      "));
     }
     return text.append("\nThe other options: farkas help generate\n").toString();

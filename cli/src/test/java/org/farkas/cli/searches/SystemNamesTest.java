@@ -41,12 +41,12 @@ class SystemNamesTest extends JavaFixture {
   void eachNameIsAcceptedForItsLanguagesOnly() {
     for (PublishedSystem system : PublishedSystem.ALL) {
       String name = system.name();
-        assertThat(accepts(() -> StrategyArguments.parse(named(name))))
-            .as(name)
-            .isEqualTo(system.forC());
-        assertThat(accepts(() -> JavaSettings.options(named(name))))
-            .as(name)
-            .isEqualTo(system.forJava());
+      assertThat(accepts(() -> StrategyArguments.parse(named(name))))
+          .as(name)
+          .isEqualTo(system.forC());
+      assertThat(accepts(() -> JavaSettings.options(named(name))))
+          .as(name)
+          .isEqualTo(system.forJava());
     }
   }
 

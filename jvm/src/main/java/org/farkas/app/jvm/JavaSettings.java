@@ -104,8 +104,7 @@ public final class JavaSettings {
     Optional<PublishedSystem> foreign = settings.system().filter(each -> !each.forJava());
     if (foreign.isPresent() || !JavaStrategy.NAMES.contains(name)) {
       throw bad(
-          "Java has no strategy '%s'"
-              .formatted(foreign.map(each -> each.name()).orElse(name)),
+          "Java has no strategy '%s'".formatted(foreign.map(each -> each.name()).orElse(name)),
           "use portfolio, jtexpert or evolve; see farkas help strategies");
     }
     List<Component> parts =

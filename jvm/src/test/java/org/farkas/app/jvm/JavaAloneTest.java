@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.spi.ToolProvider;
-import org.farkas.upgrade.RemovedOptions;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
@@ -17,6 +16,7 @@ import org.farkas.job.options.Option;
 import org.farkas.job.options.Settings;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.farkas.upgrade.RemovedOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,7 +56,8 @@ class JavaAloneTest {
         RunConfiguration.of(
             Option.Language.JAVA,
             Settings.NONE,
-            RunConfiguration.find(Settings.NONE, source, Optional.empty()).map(RemovedOptions::readConfiguration));
+            RunConfiguration.find(Settings.NONE, source, Optional.empty())
+                .map(RemovedOptions::readConfiguration));
     Settings settings = configuration.settings();
 
     JavaJob.Result outcome =

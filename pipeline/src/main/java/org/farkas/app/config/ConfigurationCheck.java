@@ -24,7 +24,8 @@ import org.jspecify.annotations.NullMarked;
  * Checks that a {@code farkas.yaml} has only known keys, each in its place, and names real files.
  */
 @NullMarked
-record ConfigurationCheck(ConfigurationFile configuration, Consumer<ConfigurationFile.Entry> screen) {
+record ConfigurationCheck(
+    ConfigurationFile configuration, Consumer<ConfigurationFile.Entry> screen) {
   void check(YamlNode.Mapping top) {
     check(top, Level.PROJECT);
     configuration.boards(); // checks their keys and values
@@ -77,7 +78,12 @@ record ConfigurationCheck(ConfigurationFile configuration, Consumer<Configuratio
 
   private void check(YamlNode.Mapping section, Level level) {
     List<String> known = keys(level);
-    section.members().forEach((key, node) -> screen.accept(new ConfigurationFile.Entry(key, scalars(node), section.placeOf(key))));
+    section
+        .members()
+        .forEach(
+            (key, node) ->
+                screen.accept(
+                    new ConfigurationFile.Entry(key, scalars(node), section.placeOf(key))));
     for (String key : section.members().keySet()) {
       boolean holdsAnchors = level == Level.PROJECT && key.matches("(x-|\\.).+");
       if (!known.contains(key) && !holdsAnchors) {
@@ -91,7 +97,8 @@ record ConfigurationCheck(ConfigurationFile configuration, Consumer<Configuratio
   private static List<String> scalars(YamlNode node) {
     return switch (node) {
       case YamlNode.Scalar scalar -> List.of(scalar.text());
-      case YamlNode.Sequence list -> list.members().stream().flatMap(it -> scalars(it).stream()).toList();
+      case YamlNode.Sequence list ->
+          list.members().stream().flatMap(it -> scalars(it).stream()).toList();
       case YamlNode.Mapping _ -> List.of();
     };
   }

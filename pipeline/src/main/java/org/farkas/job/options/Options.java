@@ -55,10 +55,14 @@ public final class Options {
 
   public static final Option<String> FUNCTION =
       text("function", "NAME", COMMON, LIST, COMMAND_LINE, C, SAME_RESULTS)
-          .help("Test only this function (repeatable).", "The tests of all other functions stay as they are.");
+          .help(
+              "Test only this function (repeatable).",
+              "The tests of all other functions stay as they are.");
   public static final Option<String> CLASS =
       text("class", "NAME", COMMON, LIST, COMMAND_LINE, JAVA, SAME_RESULTS)
-          .help("Test only this class, such as com.acme.Account (repeatable).", "The tests of all other classes stay as they are.");
+          .help(
+              "Test only this class, such as com.acme.Account (repeatable).",
+              "The tests of all other classes stay as they are.");
   public static final Option<String> INCLUDE =
       text("include", "GLOB", COMMON, WHOLE_LIST, PROJECT, SAME_RESULTS)
           .help("Test only the files that match (repeatable).");
@@ -67,22 +71,38 @@ public final class Options {
           .help("Skip the files and headers that match (repeatable).");
   public static final Option<String> CRITERION =
       text("criterion", "NAMES", COMMON)
-          .help("What to cover, such as branch or mcdc,mutation. The default is mcdc for C and C++, and branch for Java.", "'farkas help strategies' lists all criteria.");
+          .help(
+              "What to cover, such as branch or mcdc,mutation. The default is mcdc for C and C++,"
+                  + " and branch for Java.",
+              "'farkas help strategies' lists all criteria.");
   public static final Option<String> FRAMEWORK =
       text("framework", "NAME", COMMON, SAME_RESULTS)
-          .help("C: plain (default), cmocka, check, unity, cpputest or test-comp. C and C++: googletest (default for C++), catch2 or doctest. Java: junit4, junit5 or junit6 (default: the project's).", "Use unity for Ceedling.");
+          .help(
+              "C: plain (default), cmocka, check, unity, cpputest or test-comp. C and C++:"
+                  + " googletest (default for C++), catch2 or doctest. Java: junit4, junit5 or"
+                  + " junit6 (default: the project's).",
+              "Use unity for Ceedling.");
   public static final Option<Long> TOTAL_BUDGET =
       declare("total-budget", "TIME", Values::millis, COMMON, PROJECT, SAME_RESULTS)
-          .help("Time for the whole run, such as 5m (default: 3s per function).", "For C and C++, the default is at least 30s. See --budget for runs of named functions or one class.");
+          .help(
+              "Time for the whole run, such as 5m (default: 3s per function).",
+              "For C and C++, the default is at least 30s. See --budget for runs of named functions"
+                  + " or one class.");
   public static final Option<Boolean> EXISTING =
       toggle("existing", COMMON, PROJECT, SAME_RESULTS)
           .help("Run the project's own tests first; cover only what they miss.");
   public static final Option<String> REQUIRE =
       text("require", "NAME=PERCENT", COMMON, PAIRS, PROJECT, SAME_RESULTS)
-          .help("Exit with 1 below this coverage, such as mcdc=100,branch=95.", "Infeasible and justified targets do not count. Code that Farkas cannot test also fails a requirement. Without this option, open targets do not change the exit code.");
+          .help(
+              "Exit with 1 below this coverage, such as mcdc=100,branch=95.",
+              "Infeasible and justified targets do not count. Code that Farkas cannot test also"
+                  + " fails a requirement. Without this option, open targets do not change the exit"
+                  + " code.");
   public static final Option<Boolean> ACCEPT =
       toggle("accept", COMMON, PROJECT, SAME_RESULTS)
-          .help("Accept changed behaviour: rewrite or drop the failing tests.", "This also drops the committed tests that no longer apply.");
+          .help(
+              "Accept changed behaviour: rewrite or drop the failing tests.",
+              "This also drops the committed tests that no longer apply.");
   public static final Option<Boolean> INSTALL =
       toggle("install", COMMON, PROJECT, JAVA, SAME_RESULTS)
           .help("Also write the suites into the Maven or Gradle project.");
@@ -98,13 +118,23 @@ public final class Options {
           .help("Add tests, examples or vendored files to the scope (repeatable).");
   public static final Option<String> SCOPE =
       text("scope", "SCOPE", CODE, C)
-          .help("What the tests of a function must cover: only that function, also its static callees (default), or all callees. The values are function, static and all.", "Only callees with source count. For test-comp, the default is all.");
+          .help(
+              "What the tests of a function must cover: only that function, also its static callees"
+                  + " (default), or all callees. The values are function, static and all.",
+              "Only callees with source count. For test-comp, the default is all.");
   public static final Option<String> LIBRARY =
       text("library", "auto|on|off", CODE, PROJECT, C, SAME_RESULTS)
-          .help("Test a library through its public headers before its single functions (default: auto).", "With auto, Farkas does so unless --callees or --strategy is given. A run of named functions keeps the library tests that exist, and searches for no new ones.");
+          .help(
+              "Test a library through its public headers before its single functions (default:"
+                  + " auto).",
+              "With auto, Farkas does so unless --callees or --strategy is given. A run of named"
+                  + " functions keeps the library tests that exist, and searches for no new ones.");
   public static final Option<String> CALLEES =
       text("callees", "MODE", CODE, PROJECT, C, new Default("values"))
-          .help("Which functions of other files run instead of stubs: none (stub), the value classes of C++ (values, the default), also constructors, accessors and small helpers (auto), or all (real).");
+          .help(
+              "Which functions of other files run instead of stubs: none (stub), the value classes"
+                  + " of C++ (values, the default), also constructors, accessors and small helpers"
+                  + " (auto), or all (real).");
   public static final Option<Path> WITH =
       declare("with", "FILE", Values::path, CODE, PATHS, FILE, C)
           .help(
@@ -123,7 +153,8 @@ public final class Options {
               "Take files and flags from cmake, meson, autotools or a command.",
               "It runs outside the sandbox, with your rights. With 'none', no build runs.");
   public static final Option<String> PRESET =
-      text("preset", "NAME", BUILDING, PROJECT, C, SAME_RESULTS).help("Configure this CMake preset.");
+      text("preset", "NAME", BUILDING, PROJECT, C, SAME_RESULTS)
+          .help("Configure this CMake preset.");
   public static final Option<String> CMAKE_ARG =
       text("cmake-arg", "ARG", BUILDING, LIST, PROJECT, C, SAME_RESULTS)
           .help("Give CMake an argument, such as -DWITH_TLS=OFF (repeatable).");
@@ -136,7 +167,9 @@ public final class Options {
 
   public static final Option<String> ACCEPT_ONLY =
       text("accept-only", "PATTERN", COMMITTED, LIST, COMMAND_LINE, SAME_RESULTS)
-          .help("Like --accept, but only for the tests or functions that match (repeatable).", "A * stands for any text.");
+          .help(
+              "Like --accept, but only for the tests or functions that match (repeatable).",
+              "A * stands for any text.");
   public static final Option<Boolean> PRUNE =
       toggle("prune", COMMITTED, PROJECT, SAME_RESULTS)
           .help("Remove the generated tests that add nothing.");
@@ -145,23 +178,35 @@ public final class Options {
           .help("Shrink, strengthen and name the unedited tests again.");
   public static final Option<String> FORGET =
       text("forget", "NAME[=VALUE]", COMMITTED, LIST, COMMAND_LINE, SAME_RESULTS)
-          .help("Remove an option that an earlier run has stored in the output folder, such as require (repeatable).", "'exclude=GLOB' removes one value, 'flags' the flags after --, and 'all' everything.");
+          .help(
+              "Remove an option that an earlier run has stored in the output folder, such as"
+                  + " require (repeatable).",
+              "'exclude=GLOB' removes one value, 'flags' the flags after --, and 'all'"
+                  + " everything.");
   public static final Option<Boolean> FORCE =
       toggle("force", COMMITTED, PROJECT, SAME_RESULTS)
           .help("Overwrite result files even if they were edited by hand.");
 
   public static final Option<String> FORMAT =
       text("format", "NAMES", REPORTS, WHOLE_LIST, PROJECT, SAME_RESULTS)
-          .help("Reports to write into OUT/report: html (default), lcov, lcov-mcdc, cobertura, sarif, junit, evidence or none.", "Separate several with commas. Each includes html.");
+          .help(
+              "Reports to write into OUT/report: html (default), lcov, lcov-mcdc, cobertura, sarif,"
+                  + " junit, evidence or none.",
+              "Separate several with commas. Each includes html.");
   public static final Option<Boolean> ALL_FINDINGS =
-      toggle("all-findings", REPORTS, PROJECT, SAME_RESULTS).help("Also list the less likely faults.");
+      toggle("all-findings", REPORTS, PROJECT, SAME_RESULTS)
+          .help("Also list the less likely faults.");
   public static final Option<Path> REQUIREMENTS =
       declare("requirements", "FILE.csv", Values::path, REPORTS, PATH, PROJECT, SAME_RESULTS)
           .help("Read the ids and texts of requirements, for the reports.");
 
   public static final Option<String> TEST_COMMAND =
       text("run", "COMMAND|none", OWN_TESTS, WHOLE_LIST, PROJECT, SAME_RESULTS)
-          .help("The shell command that builds and runs your tests (repeatable). It runs outside the sandbox.", "It runs with your rights in a copy of the project. The default is the test command of CMake, Meson, Make, Maven or Gradle. Use 'none' with --merge.");
+          .help(
+              "The shell command that builds and runs your tests (repeatable). It runs outside the"
+                  + " sandbox.",
+              "It runs with your rights in a copy of the project. The default is the test command"
+                  + " of CMake, Meson, Make, Maven or Gradle. Use 'none' with --merge.");
   public static final Option<Long> RUN_TIMEOUT =
       declare(
               "run-timeout",
@@ -219,7 +264,9 @@ public final class Options {
                   + " assumption.");
   public static final Option<String> ASSUME =
       text("assume", "NAME(X)=REASON", INPUTS, BY_NAME, C)
-          .help("Let proofs rely on an assumption. Copy NAME(X) from a target that is open as 'dead only if', and add why it holds.");
+          .help(
+              "Let proofs rely on an assumption. Copy NAME(X) from a target that is open as 'dead"
+                  + " only if', and add why it holds.");
   public static final Option<String> FIXTURES =
       text("fixtures", "FILE:FUNCTION", INPUTS, LIST, PROJECT, SAME_RESULTS)
           .help("Let tests get an object from a function of yours (repeatable).");
@@ -242,7 +289,12 @@ public final class Options {
               "This imitates hardware and interrupts. Such tests run only with 'farkas replay'.");
   public static final Option<String> ALLOCATORS =
       text("allocators", "NAME(ROLES)", INPUTS, LIST, FILE, C, NOT_CPP)
-          .help("Treat a stub as an allocator, such as 'take(_, size)'.", "NAME is a function or function pointer. Each parameter has a role: size, count (as in calloc), old (as in realloc), free, or _ for none. Without roles, the first integer is the size. Append 'zeroed' if the block holds zeros. Proofs ignore this option.");
+          .help(
+              "Treat a stub as an allocator, such as 'take(_, size)'.",
+              "NAME is a function or function pointer. Each parameter has a role: size, count (as"
+                  + " in calloc), old (as in realloc), free, or _ for none. Without roles, the"
+                  + " first integer is the size. Append 'zeroed' if the block holds zeros. Proofs"
+                  + " ignore this option.");
   public static final Option<Boolean> PRIVATE_ACCESS =
       toggle("private-access", INPUTS, FILE, C, ONLY_CPP)
           .help(
@@ -259,14 +311,21 @@ public final class Options {
 
   public static final Option<Long> BUDGET =
       declare("budget", "TIME", Values::millis, SEARCH, new Default("30s"))
-          .help("Search time for each function or class. By default, a project shares out --total-budget, and named functions and a single class get 30s each.", "--all counts as naming every function. In Java, no class gets more than --budget.");
+          .help(
+              "Search time for each function or class. By default, a project shares out"
+                  + " --total-budget, and named functions and a single class get 30s each.",
+              "--all counts as naming every function. In Java, no class gets more than --budget.");
   public static final Option<String> STRENGTHEN =
       text("strengthen", "on|off", SEARCH, new Default("on"))
           .help("Choose values and add tests that catch small bugs (default: on).");
   public static final Option<String> STRICT_CHECKS =
       text("strict-checks", "on|off|all", SEARCH, new Default("on"))
-          .help("What tests check beside results, state and the stub calls that have an effect. 'on' (default) adds callbacks, the order of calls, and constants. 'all' adds the number of all stub calls, and constants.",
-          "With 'all', tests also count the calls of stubs that only return a value, and calls during set-up. For Java, 'on' and 'off' are the same.");
+          .help(
+              "What tests check beside results, state and the stub calls that have an effect. 'on'"
+                  + " (default) adds callbacks, the order of calls, and constants. 'all' adds the"
+                  + " number of all stub calls, and constants.",
+              "With 'all', tests also count the calls of stubs that only return a value, and calls"
+                  + " during set-up. For Java, 'on' and 'off' are the same.");
   public static final Option<String> MINIMISE =
       text("minimise", "MODE", SEARCH, C, new Default("auto"))
           .help(
@@ -275,7 +334,9 @@ public final class Options {
                   + " one second. 'greedy' chooses among the tests found.");
   public static final Option<String> SAMPLES =
       text("samples", "FOLDER", SEARCH, PATH)
-          .help("Try the files in FOLDER first as buffers, strings and streams.", "Tests keep only the bytes that they need.");
+          .help(
+              "Try the files in FOLDER first as buffers, strings and streams.",
+              "Tests keep only the bytes that they need.");
   public static final Option<String> SEEDS =
       text("seeds", "FOLDER", SEARCH, PATH, C)
           .help("Take over the tests of another output folder, and add only what is missing.");
@@ -309,44 +370,59 @@ public final class Options {
                   + " portfolio, jtexpert and evolve.");
   public static final Option<String> DISABLE =
       text("disable", "PART[,PART...]", STRATEGY_CHOICE, LIST)
-          .help("Switch off parts of a strategy.",
-          "refine has coarsening (undoes a refinement after its target is decided) and invariants (a prover that joins after a second). For C and C++, evolve has seeding, extra-steps, deep-cooling, pairwise-selection, crossover, mutation-rate and mutation-value. jtexpert has sequences, seeding, seeding-rate, diversification and anonymous.");
+          .help(
+              "Switch off parts of a strategy.",
+              "refine has coarsening (undoes a refinement after its target is decided) and"
+                  + " invariants (a prover that joins after a second). For C and C++, evolve has"
+                  + " seeding, extra-steps, deep-cooling, pairwise-selection, crossover,"
+                  + " mutation-rate and mutation-value. jtexpert has sequences, seeding,"
+                  + " seeding-rate, diversification and anonymous.");
   public static final Option<Boolean> COUNT_PATHS =
       toggle("count-paths", STRATEGY_CHOICE, C)
           .help("Explore and count every path, even after all targets are decided.");
 
   public static final Option<Integer> TOP_PATHS =
       number("top-paths", "K", LEVELLING, C)
-          .help("The number of candidate paths for each test (default: 5).", "Plain levelling has no such paths.");
+          .help(
+              "The number of candidate paths for each test (default: 5).",
+              "Plain levelling has no such paths.");
   public static final Option<Integer> RETRIES =
       number("retries", "N", LEVELLING, C)
           .help("Stop after N attempts in a row without new coverage (default: 10).");
 
   public static final Option<String> TREE_SOLVER =
       text("tree-solver", "milp|smt", TREES, C, new Default("milp"))
-          .help("Solve by integer linear programming (milp, the default) or with SMT solvers (smt).");
+          .help(
+              "Solve by integer linear programming (milp, the default) or with SMT solvers (smt).");
   public static final Option<Integer> TREE_REPEATS =
       number("tree-repeats", "K", TREES, C)
           .help("How often a path may repeat a branch that depends on the inputs (default: 8).");
   public static final Option<String> LOOP_COUNT =
       text("loop-count", "LINE=N", TREES, LIST, C)
-          .help("The loop whose condition starts on LINE runs N times, and its iterations do not count as repeats (repeatable).");
+          .help(
+              "The loop whose condition starts on LINE runs N times, and its iterations do not"
+                  + " count as repeats (repeatable).");
   public static final Option<Path> EXPORT_LP =
       declare("export-lp", "DIR", Values::path, TREES, PATH, C)
           .help("Write each integer program to DIR/FUNCTION, in the LP format of CPLEX.");
 
   public static final Option<String> ALGORITHM =
       text("algorithm", "NAME", EVOLVE, C, ONLY_DYNAMOSA)
-          .help("The algorithm: annealing, ea, dcs-et, egaf or avm (default: avm and egaf alternate).");
+          .help(
+              "The algorithm: annealing, ea, dcs-et, egaf or avm (default: avm and egaf"
+                  + " alternate).");
   public static final Option<Integer> EVALUATIONS =
-      number("evaluations", "N", EVOLVE, C)
-          .help("Give each target one search of N evaluations.");
+      number("evaluations", "N", EVOLVE, C).help("Give each target one search of N evaluations.");
   public static final Option<String> FITNESS =
       text("fitness", "NAME", EVOLVE)
-          .help("The fitness function: al, se, se-scaled, sel, dc, dl, dl-flat, dl-lexicographic, rr or rr-flat.");
+          .help(
+              "The fitness function: al, se, se-scaled, sel, dc, dl, dl-flat, dl-lexicographic, rr"
+                  + " or rr-flat.");
   public static final Option<String> HYBRID =
       text("hybrid", "PARTS", EVOLVE)
-          .help("What a constraint solver supplies: the population (cpg), the mutations (ceo), both or none.");
+          .help(
+              "What a constraint solver supplies: the population (cpg), the mutations (ceo), both"
+                  + " or none.");
 
   public static final Option<String> ALIASES =
       text("aliases", "late|theory|eager", ENUMERATION, C, NOT_CPP)

@@ -36,12 +36,7 @@ public record PublishedSystem(
           c("tao", "TAO: execution trees as linear programs (Lapierre 1998)", "trees")
               .with(CRITERION, "unconstrained-edges"),
           c("cpa-stdg", "CPA-STDG: constraint programming (Sakti 2014)", "constraints"),
-          of(
-                  "csb-stdg",
-                  "CSB-STDG: search with a relaxed model (Sakti 2014)",
-                  true,
-                  true,
-                  "evolve")
+          of("csb-stdg", "CSB-STDG: search with a relaxed model (Sakti 2014)", true, true, "evolve")
               .with(HYBRID, "both")
               .with(CRITERION, "branch"),
           c("cb-ff", "CB-FF: fitness by the difficulty of branches (Sakti 2014)", "evolve")
