@@ -133,7 +133,8 @@ final class LayerRules {
                   "upgrade")));
 
   /** The entry points, which alone use {@code upgrade}. All other code gets converted folders. */
-  static final Set<String> USERS_OF_UPGRADE = Set.of("cli.OutputFolders", "plugin.PluginMain");
+  static final Set<String> USERS_OF_UPGRADE =
+      Set.of("cli.OptionSources", "cli.OutputFolders", "plugin.PluginMain");
 
   /** The only package that writes to the console and ends the process. */
   static final String CONSOLE_OWNER = "cli";

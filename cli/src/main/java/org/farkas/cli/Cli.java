@@ -19,7 +19,6 @@ import org.farkas.job.Suggestions;
 import org.farkas.job.options.Values;
 import org.farkas.job.output.OutputLock;
 import org.farkas.report.console.Style;
-import org.farkas.upgrade.RemovedOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParseResult;
@@ -42,7 +41,7 @@ public final class Cli {
       int end = arguments.indexOf("--");
       List<String> own = end < 0 ? arguments : arguments.subList(0, end);
       List<String> clangFlags = end < 0 ? List.of() : arguments.subList(end + 1, arguments.size());
-      RemovedOptions.refuseIn(own);
+      OptionSources.screen(own);
       Session session =
           new Session(console, engines, budget, BuildFlags.normalize(clangFlags, Path.of("")));
       Optional<GenerateCommand.Line> plain = GenerateCommand.Line.plain(own);

@@ -14,7 +14,6 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
-import org.farkas.upgrade.RemovedOptions;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,16 +38,14 @@ record CodeUnderTest(Optional<Path> path, boolean isJava, RunConfiguration confi
           : DiagnosticException.user("file-missing", "there is no file " + path, "");
     }
     Optional<ConfigurationFile> found =
-        RunConfiguration.find(given, path, Optional.of(ProjectSources.home(path)))
-            .map(RemovedOptions::readConfiguration);
+        OptionSources.configuration(given, path, Optional.of(ProjectSources.home(path)));
     return new CodeUnderTest(
         Optional.of(path), false, RunConfiguration.of(Option.Language.C, given, found));
   }
 
   private static CodeUnderTest java(Optional<Path> path, Settings given) {
     Optional<ConfigurationFile> found =
-        RunConfiguration.find(given, path.orElse(Path.of("")), Optional.empty())
-            .map(RemovedOptions::readConfiguration);
+        OptionSources.configuration(given, path.orElse(Path.of("")), Optional.empty());
     return new CodeUnderTest(path, true, RunConfiguration.of(Option.Language.JAVA, given, found));
   }
 

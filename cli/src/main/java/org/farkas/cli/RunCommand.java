@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.app.board.Boards;
 import org.farkas.app.config.ConfigurationFile;
-import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.coverage.BoardMeter;
 import org.farkas.app.jvm.ClassReplay;
 import org.farkas.app.project.build.BoardFiles;
@@ -25,7 +24,6 @@ import org.farkas.report.BoardRun;
 import org.farkas.report.BoardTrace;
 import org.farkas.report.console.BoardTraceText;
 import org.farkas.report.console.RunText;
-import org.farkas.upgrade.RemovedOptions;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -129,12 +127,10 @@ final class RunCommand extends Subcommand {
 
   /** The file of the working folder, or else the nearest one above the output folder. */
   static Optional<ConfigurationFile> configuration(Settings given, Path out) {
-    return RunConfiguration.find(given, Path.of("."), Optional.empty())
-        .map(RemovedOptions::readConfiguration)
+    return OptionSources.configuration(given, Path.of("."), Optional.empty())
         .or(
             () ->
-                RunConfiguration.find(
-                        given, out.resolveSibling(ConfigurationFile.NAME), Optional.empty())
-                    .map(RemovedOptions::readConfiguration));
+                OptionSources.configuration(
+                    given, out.resolveSibling(ConfigurationFile.NAME), Optional.empty()));
   }
 }
