@@ -225,7 +225,6 @@ record CRunOptions(
         general,
         settings.sections(options),
         settings.fingerprints(general.criterion()),
-        settings.formerFingerprints(),
         settings.fixedBudgets(),
         Optional.empty(),
         Optional.empty(),

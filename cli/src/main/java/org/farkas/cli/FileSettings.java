@@ -96,7 +96,7 @@ record FileSettings(
 
   /**
    * The texts of {@code ModuleOptions.settings}. Stored results are reused only while these stay
-   * the same, so their format must not change.
+   * the same.
    */
   Map<String, List<String>> fingerprints(Criterion criterion) {
     List<String> general = new ArrayList<>(List.of(Version.text(), criterion.name()));
@@ -111,11 +111,6 @@ record FileSettings(
         (name, own) ->
             all.put(name, Stream.concat(general.stream(), texts(own)).sorted().toList()));
     return all;
-  }
-
-  /** What the released versions also counted among those texts. */
-  List<String> formerFingerprints() {
-    return given.has(Options.TOTAL_BUDGET) ? List.of(givenText(Options.TOTAL_BUDGET)) : List.of();
   }
 
   private String givenText(Option<?> option) {
@@ -144,10 +139,6 @@ record FileSettings(
     if (option.equals(Options.WITH)) {
       return option.flag() + "=" + Path.of(setting.text()).getFileName();
     }
-    if (option.equals(Options.SAMPLES)) {
-      return option.flag() + "=" + value(setting);
-    }
-    String value = option.form() == Option.Form.SWITCH ? "" : "=" + setting.text();
-    return option.flag() + value + " " + setting.text();
+    return option.flag() + "=" + value(setting);
   }
 }

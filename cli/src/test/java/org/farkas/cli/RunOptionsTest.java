@@ -160,9 +160,8 @@ class RunOptionsTest {
     assertThat(f.criterion().name()).isEqualTo("mcdc,branch");
   }
 
-  /** Stored results of released versions are reused only with exactly these texts. */
   @Test
-  void theTextsOfFingerprintsStayTheSame() throws IOException {
+  void aFingerprintHasTheVersionAndTheOptionsThatChangeResults() throws IOException {
     file(
         "farkas.yaml",
         """
@@ -192,10 +191,10 @@ class RunOptionsTest {
             "--callees=[real]",
             "--deterministic=[true]",
             "--not-null=[p, q]",
-            "--seed=3 3",
+            "--seed=3",
             "--seed=[4]",
             "--with=b.c",
-            "--wrap false",
+            "--wrap=false",
             Version.text(),
             "mcdc");
     assertThat(module.settings().get("")).isSorted().containsExactlyInAnyOrderElementsOf(general);
@@ -203,7 +202,7 @@ class RunOptionsTest {
         .isSorted()
         .containsAll(general)
         .filteredOn(each -> !general.contains(each))
-        .containsExactly("--budget=2s 2s", "--range=x=0..1 x=0..1");
+        .containsExactly("--budget=2s", "--range=x=0..1");
     assertThat(module.fixedBudgets()).isEqualTo(Map.of("", false, "f", true, "g", false));
   }
 

@@ -127,8 +127,9 @@ public final class Options {
           .help(
               "Test a library through its public headers before its single functions (default:"
                   + " auto).",
-              "With auto, Farkas does so unless --callees or --strategy is given. A run of named"
-                  + " functions keeps the library tests that exist, and searches for no new ones.");
+              "With auto, Farkas does so for code that is built for this machine. If --function,"
+                  + " --all, --callees or --strategy is given, auto only keeps the library suites"
+                  + " that exist.");
   public static final Option<String> CALLEES =
       text("callees", "MODE", CODE, PROJECT, C, new Default("values"))
           .help(

@@ -84,7 +84,6 @@ class GenerateJobTest {
             options,
             FunctionSections.NONE,
             Map.of(),
-            List.of(),
             Map.of(),
             Optional.empty(),
             Optional.empty(),

@@ -116,18 +116,6 @@ final class FunctionStore {
       fingerprint = fingerprint();
     }
     Optional<FunctionState> state = FunctionState.read(path);
-    if (state.isPresent()
-        && !state.get().fingerprint().code().equals(fingerprint.code())
-        && !module.options.formerSettings().isEmpty()) {
-      Fingerprint former =
-          fingerprint(
-              Stream.concat(
-                      module.options.settingsOf(function).stream(),
-                      module.options.formerSettings().stream())
-                  .sorted()
-                  .toList());
-      fingerprint = state.get().fingerprint().code().equals(former.code()) ? former : fingerprint;
-    }
     Optional<StoredSuite> suite = suite(path.resolve(InputsFile.PATH));
     unchanged =
         state.filter(each -> each.fingerprint().code().equals(fingerprint.code())).isPresent();
@@ -197,11 +185,7 @@ final class FunctionStore {
   }
 
   private Fingerprint fingerprint() {
-    return fingerprint(module.options.settingsOf(function));
-  }
-
-  private Fingerprint fingerprint(List<String> given) {
-    List<String> settings = new ArrayList<>(given);
+    List<String> settings = new ArrayList<>(module.options.settingsOf(function));
     settings.addAll(module.paths.flags());
     scope.targets().forEach(target -> settings.add(module.key(target)));
     // In C++ they follow from the code and the settings, and take long to find.

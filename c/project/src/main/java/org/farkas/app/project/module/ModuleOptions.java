@@ -22,7 +22,6 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param general for the file and for functions without options of their own
  * @param settings by function, all options that change its results, as text; the file's under ""
- * @param formerSettings further texts, with which a released version may have stored results
  * @param fixedBudgets with the same keys, whether the user gave a {@code --budget}
  * @param existing what the project's own tests cover; only the rest is searched
  * @param library the same for the library suites
@@ -33,7 +32,6 @@ public record ModuleOptions(
     GenerateOptions general,
     FunctionSections sections,
     Map<String, List<String>> settings,
-    List<String> formerSettings,
     Map<String, Boolean> fixedBudgets,
     Optional<Measurement> existing,
     Optional<LibraryCredit> library,
@@ -42,25 +40,17 @@ public record ModuleOptions(
   public ModuleOptions withExisting(
       Optional<Measurement> measurement, Optional<LibraryCredit> ofLibrary, RecordedCalls calls) {
     return new ModuleOptions(
-        general, sections, settings, formerSettings, fixedBudgets, measurement, ofLibrary, calls);
+        general, sections, settings, fixedBudgets, measurement, ofLibrary, calls);
   }
 
   public ModuleOptions withSettings(Map<String, List<String>> others) {
-    return new ModuleOptions(
-        general, sections, others, formerSettings, fixedBudgets, existing, library, recorded);
+    return new ModuleOptions(general, sections, others, fixedBudgets, existing, library, recorded);
   }
 
   /** The same with other flags or files. */
   public ModuleOptions with(SourceRequest request) {
     return new ModuleOptions(
-        general.withSource(request),
-        sections,
-        settings,
-        formerSettings,
-        fixedBudgets,
-        existing,
-        library,
-        recorded);
+        general.withSource(request), sections, settings, fixedBudgets, existing, library, recorded);
   }
 
   /** The same with entries only for some C++ functions. */
@@ -102,7 +92,6 @@ public record ModuleOptions(
         general.withSource(request),
         sections.in(source),
         FunctionSections.byUniqueName(source, settings),
-        formerSettings,
         FunctionSections.byUniqueName(source, fixedBudgets),
         existing,
         library,
