@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.farkas.app.jvm.kept.ClassFiles;
+import org.farkas.app.jvm.kept.KeptClass;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
@@ -91,12 +92,13 @@ public final class ClassReplay implements AutoCloseable {
         current, entry, criterion(stored), JUnit.named(stored.framework()), allowUncontained);
   }
 
-  /** Runs the suite in one class's folder. */
+  /** Runs the suite in one class's folder as {@code check} does, and compares its coverage too. */
   public Result run(Path folder) {
     StoredClass stored = StoredClass.read(folder);
     Criterion criterion = criterion(stored);
     OpenClass subject = subject(stored, folder);
-    Suite suite = subject.run(StoredClass.tests(folder));
+    KeptClass checked = subject.check(ClassFiles.in(folder, stored.className()), notes);
+    Suite suite = checked.firstTrial();
     Ledger ledger = Ledger.of(subject.model(), criterion, subject.model().functionNames());
     for (int i = 0; i < suite.tests().size(); i++) {
       ledger.credit(i, subject.model().trace(suite.tests().get(i).covered()));
@@ -117,7 +119,7 @@ public final class ClassReplay implements AutoCloseable {
     open.retainAll(known);
     open.removeAll(openBefore);
 
-    List<ModuleReport.Change> changes = changes(stored.className(), suite);
+    List<ModuleReport.Change> changes = checked.exists() ? checked.changes() : List.of();
     StringBuilder text =
         new StringBuilder(
             "%s: %d tests run, %s; %d of %d targets covered (%s)\n"
@@ -161,25 +163,6 @@ public final class ClassReplay implements AutoCloseable {
             .filter(it -> ledger.covered(it) && proved.contains(it.id()))
             .toList()
         : List.of();
-  }
-
-  /** The tests of a stored suite that fail, or the places where it does not compile. */
-  static List<ModuleReport.Change> changes(String className, Suite suite) {
-    return Stream.concat(
-            suite.problems().stream()
-                .map(
-                    each ->
-                        ModuleReport.Change.notCompared(
-                            className,
-                            each.path() + ":" + each.line(),
-                            "does not compile: " + each.message())),
-            suite.tests().stream()
-                .filter(Suite.Test::failed)
-                .map(
-                    each ->
-                        ModuleReport.Change.failed(
-                            className, each.title(), each.failure().replaceAll("\\p{Cntrl}", " "))))
-        .toList();
   }
 
   /** The classes of one project share one build. */

@@ -233,7 +233,8 @@ final class ClassRun {
                 subject.catalog(),
                 subject.trial().within(time.whole().slice(trialMillis)),
                 files,
-                project,
+                project.policy(),
+                project.force(),
                 user::note);
         this.searched = subjectOf(subject, kept, files, sameCode);
         if (!kept.changes().isEmpty()
@@ -353,7 +354,8 @@ final class ClassRun {
             subject.catalog(),
             subject.trial().within(whole.slice(trialMillis)).knowing(tried),
             files,
-            project,
+            project.policy(),
+            project.force(),
             _ -> {});
     deductions.applyTo(kept.drop(deductions.dropped()));
     ClassSubject revised = subjectOf(subject, kept, files, true);

@@ -62,7 +62,7 @@ final class InstallTransaction {
   void run(List<StagedSuite> suites, Budget whole) {
     boolean kept = false;
     try {
-      suites.forEach(it -> it.write(out));
+      suites.forEach(it -> it.write());
       if (suites.stream().anyMatch(StagedSuite::isChanged)) {
         new OutputFolder(out, "", true)
             .store(OutputFile.text(String.valueOf(log.getFileName()), "", false));
@@ -156,7 +156,7 @@ final class InstallTransaction {
     if (!rejected.containsKey(suite)
         && repairs.merge(suite, 1, Integer::sum) <= MAX_REPAIRS
         && suite.drop(tests, FAILS)) {
-      suite.write(out);
+      suite.write();
       return;
     }
     boolean older = suite.effect != TestFolder.Effect.ADDED;

@@ -203,11 +203,7 @@ final class Installation {
   private void removeOrphans(TestFolder folder, List<ModuleReport.Change> kept) {
     for (String name : OrphanedSuites.deletedClasses(code, folder)) {
       if (kept.stream().noneMatch(each -> each.function().equals(name))) {
-        count(
-            folder,
-            folder.file(name),
-            folder.put(name, Optional.empty(), Optional.empty()),
-            "its class no longer exists");
+        count(folder, folder.file(name), folder.remove(name), "its class no longer exists");
       }
     }
   }

@@ -315,8 +315,8 @@ final class JavaProject implements Project {
   }
 
   /** A check runs the tests even if nothing has changed. */
-  private static boolean passes(OpenClass subject, ClassFiles files) {
-    return ClassReplay.changes(files.className(), subject.run(files.sources())).isEmpty();
+  private boolean passes(OpenClass subject, ClassFiles files) {
+    return subject.check(files, user::note).changes().isEmpty();
   }
 
   private final class Module implements Source {

@@ -6,7 +6,10 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.farkas.app.jvm.existing.ClassGap;
+import org.farkas.app.jvm.kept.ClassFiles;
+import org.farkas.app.jvm.kept.KeptClass;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.catalog.ExceptionsCriterion;
@@ -127,6 +130,11 @@ record OpenClass(
 
   Map<Integer, MutantRun> runMutants(Suite suite, Budget budget) {
     return trial().onMutants(suite, mutants.orElseThrow(), budget);
+  }
+
+  /** Runs a committed suite, and judges it without changing it. */
+  KeptClass check(ClassFiles files, Consumer<String> notes) {
+    return KeptClass.checked(catalog, trial(), files, notes);
   }
 
   Suite run(Map<String, String> sources) {

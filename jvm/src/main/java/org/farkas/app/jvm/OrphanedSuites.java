@@ -134,8 +134,7 @@ final class OrphanedSuites {
                 .outputs()
                 .forEach(new OutputFolder(out.path().resolve(heirs.getFirst()), "", true)::store);
             out.deleteFolder(name);
-            Optional.ofNullable(installed.get(name))
-                .ifPresent(it -> it.put(name, Optional.empty(), Optional.empty()));
+            Optional.ofNullable(installed.get(name)).ifPresent(it -> it.remove(name));
             notes.accept("the tests of %s now belong to %s".formatted(name, heirs.getFirst()));
           }
         });

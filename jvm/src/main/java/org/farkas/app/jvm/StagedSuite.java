@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.app.committed.RecordFile;
 import org.farkas.app.jvm.install.Backup;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
@@ -52,14 +51,10 @@ final class StagedSuite {
   }
 
   /** Writes the suite as it is now, in place of what was there before this run. */
-  void write(Path out) {
+  void write() {
     restore();
     try {
-      effect =
-          folder.put(
-              className,
-              text(),
-              RecordFile.read(out.resolve(className).resolve(ClassFiles.RECORD)));
+      effect = folder.put(className, text(), owner.files().record(false));
     } catch (DiagnosticException e) {
       backup.restore();
       throw e;

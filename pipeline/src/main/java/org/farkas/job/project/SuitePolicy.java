@@ -33,6 +33,9 @@ public record SuitePolicy(
   public static final SuitePolicy KEEP =
       new SuitePolicy(false, List.of(), false, false, false, Set.of(), false);
 
+  public static final SuitePolicy CHECK =
+      new SuitePolicy(false, List.of(), false, false, true, Set.of(), false);
+
   private static final String UNPOLISHED =
       "the time was too short to polish some tests; --polish with a longer budget finishes"
           + " those that you have not edited";

@@ -11,8 +11,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The text of a {@code <Class>FarkasTest.java}.
  *
- * <p>The suite of a project has a record beside it. In that of a single class, a comment holds a
- * checksum, so the file itself shows whether it was edited, also in a fresh clone. The checksum
+ * <p>A suite has a record beside it. One that an earlier release installed for a single class has a
+ * checksum in a comment instead, which shows whether it was edited. It lies outside any output
+ * folder, so it is read here until the next installation replaces that comment. The checksum
  * ignores what Git and formatters change: line endings, white space outside literals, the order of
  * imports, the splitting of long strings, and comments at the top of the file. Those comments,
  * usually a licence, are kept when the suite is replaced.
@@ -33,16 +34,11 @@ public record InstalledSuite(String text) {
               + "|\\p{javaJavaIdentifierPart}+|\\S");
 
   /** Renames and stamps the generated suite of a class with this simple name. */
-  static InstalledSuite of(
-      String simpleName, String installedName, String generated, boolean hasRecord) {
+  static InstalledSuite of(String simpleName, String installedName, String generated) {
     String text = renamed(generated, simpleName + "Test", installedName);
     int imports = IMPORT.matcher(text).results().mapToInt(MatchResult::end).max().orElse(0);
     return new InstalledSuite(
-        text.substring(0, imports)
-            + "\n\n"
-            + (hasRecord ? MARK : STAMP + new InstalledSuite(text).checksum())
-            + "\n"
-            + text.substring(imports).stripLeading());
+        text.substring(0, imports) + "\n\n" + MARK + "\n" + text.substring(imports).stripLeading());
   }
 
   /** Reverses {@link #of}. */

@@ -169,12 +169,17 @@ public record TestFolder(BuiltModule module) {
         .toList();
   }
 
+  /** Removes the installed suite of a class, unless the team has edited it. */
+  public Effect remove(String className) {
+    return put(className, Optional.empty(), SuiteRecord.empty());
+  }
+
   /**
    * Installs the suite of a class, or removes the installed one if there is none.
    *
    * @throws DiagnosticException if the folder cannot be written
    */
-  public Effect put(String className, Optional<String> generated, Optional<SuiteRecord> record) {
+  public Effect put(String className, Optional<String> generated, SuiteRecord record) {
     Path file = file(className);
     Optional<InstalledSuite> old = read(file);
     if (old.filter(each -> !each.isStamped() || losesEdits(className, generated.orElse("")))
@@ -183,17 +188,11 @@ public record TestFolder(BuiltModule module) {
     }
     try {
       if (generated.isEmpty()) {
-        return old.isEmpty() ? Effect.NONE : remove(className);
+        return old.isEmpty() ? Effect.NONE : delete(className);
       }
       InstalledSuite suite =
-          InstalledSuite.of(
-              simpleName(className),
-              simpleName(suite(className)),
-              generated.get(),
-              record.isPresent());
-      if (record.isPresent()) {
-        putRecord(className, record.get());
-      }
+          InstalledSuite.of(simpleName(className), simpleName(suite(className)), generated.get());
+      putRecord(className, record);
       if (old.filter(suite::hasSameCode).isPresent()) {
         return Effect.UNCHANGED;
       }
@@ -220,7 +219,7 @@ public record TestFolder(BuiltModule module) {
     }
   }
 
-  private Effect remove(String className) throws IOException {
+  private Effect delete(String className) throws IOException {
     for (Path each : files(className)) {
       OwnedFiles.remove(each);
     }

@@ -19,7 +19,6 @@ import org.farkas.app.committed.text.SuiteText;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DecodedSource;
 import org.farkas.base.ProjectFiles;
-import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.OutputFile;
 import org.farkas.jvm.trial.Suite;
 import org.jspecify.annotations.NullMarked;
@@ -36,7 +35,7 @@ public record ClassFiles(String className, SortedMap<String, byte[]> files) {
   static final String FINDINGS_RECORD = "findings.jsonl";
   static final String TESTS = "tests/";
 
-  /** Reads them from the folder of a class. A suite of an earlier release gets its record here. */
+  /** Reads them from the folder of a class. */
   public static ClassFiles in(Path folder, String className) {
     ClassFiles all = new ClassFiles(className, new TreeMap<>());
     Stream.concat(
@@ -49,19 +48,16 @@ public record ClassFiles(String className, SortedMap<String, byte[]> files) {
                     folder.relativize(it).toString(),
                     ProjectFiles.text(it, StandardCharsets.ISO_8859_1)
                         .getBytes(StandardCharsets.ISO_8859_1)));
-    for (boolean findings : List.of(false, true)) {
-      String path = TESTS + all.source(findings);
-      if (RecordFile.read(folder.resolve(recordName(findings))).isEmpty()
-          && all.files.containsKey(path)
-          && !new EditableFiles(folder, false).isEdited(path)) {
-        all.put(recordName(findings), RecordFile.text(SuiteRecord.ofGenerated(all.text(findings))));
-      }
-    }
     return all;
   }
 
-  static String recordName(boolean findings) {
+  public static String recordName(boolean findings) {
     return findings ? FINDINGS_RECORD : RECORD;
+  }
+
+  /** The path of a generated test class in the folder of its class. */
+  public static String path(String className, boolean findings) {
+    return TESTS + new ClassFiles(className, new TreeMap<>()).source(findings);
   }
 
   /** The path of a generated test class among the sources. */

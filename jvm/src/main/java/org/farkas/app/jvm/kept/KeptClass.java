@@ -19,7 +19,7 @@ import org.farkas.app.committed.text.SuiteText;
 import org.farkas.base.Budget;
 import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.job.Suggestions;
-import org.farkas.job.project.ProjectOptions;
+import org.farkas.job.project.SuitePolicy;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.mutants.ClassMutants;
@@ -53,22 +53,35 @@ public final class KeptClass {
   /** The latest trial, which includes the new tests. */
   Suite latest = Suite.EMPTY;
 
-  private final ProjectOptions options;
+  private final SuitePolicy policy;
+  private final boolean force;
   private final List<Change> changes = new ArrayList<>();
   private final Map<String, Sequence> again = new LinkedHashMap<>();
   private final Set<String> knownMethods;
 
-  /** Runs the tests. */
+  /** Runs the tests as {@code farkas check} does: none is adapted, accepted or written. */
+  public static KeptClass checked(
+      Catalog catalog, JunitTrial trial, ClassFiles files, Consumer<String> notes) {
+    return new KeptClass(catalog, trial, files, SuitePolicy.CHECK, false, notes);
+  }
+
+  /**
+   * Runs the tests.
+   *
+   * @param force whether the tests that the team has edited may be replaced
+   */
   public KeptClass(
       Catalog catalog,
       JunitTrial trial,
       ClassFiles files,
-      ProjectOptions options,
+      SuitePolicy policy,
+      boolean force,
       Consumer<String> notes) {
     this.catalog = catalog;
     this.trial = trial;
     this.files = files;
-    this.options = options;
+    this.policy = policy;
+    this.force = force;
     this.json = new SequenceJson(catalog);
     ParameterNames names = new ParameterNames(catalog.unit().classPath());
     List<Signature> methods =
@@ -88,7 +101,7 @@ public final class KeptClass {
             .collect(Collectors.toSet());
     this.classes =
         Stream.of(false, true)
-            .map(it -> new TestClass(files, it, methods, api, json, options.force()))
+            .map(it -> new TestClass(files, it, methods, api, json, force))
             .toList();
     this.ran = withoutUnsupported(repaired(), notes);
     judge();
@@ -142,6 +155,11 @@ public final class KeptClass {
     return sources;
   }
 
+  /** The run of the committed tests that compile. */
+  public Suite firstTrial() {
+    return ran;
+  }
+
   public Suite latestTrial() {
     return latest;
   }
@@ -155,7 +173,7 @@ public final class KeptClass {
       Suite suite = trial.of(sources(TestClass::runnable));
       if (suite.problems().isEmpty()
           || round == MAX_ROUNDS
-          || options.policy().checks()
+          || policy.checks()
           || classes.stream().filter(it -> it.mend(suite.problems())).toList().isEmpty()) {
         return suite;
       }
@@ -193,7 +211,7 @@ public final class KeptClass {
                   problems.put(
                       it.method(), failure(it, !each.followed.getOrDefault(it.method(), false))));
       each.team.tests().stream()
-          .filter(_ -> options.force())
+          .filter(_ -> force)
           .forEach(
               test -> {
                 if (each.methodOf(test).isEmpty()) {
@@ -213,7 +231,7 @@ public final class KeptClass {
         .filter(
             test -> test.failed() && classes.stream().noneMatch(it -> it.path.equals(test.path())))
         .forEach(it -> changes.add(failure(it, true).ofEditedTest()));
-    if (options.policy().checks() && !exists()) {
+    if (policy.checks() && !exists()) {
       changes.add(Change.notCompared(name, name, "its suite is missing; run farkas generate"));
     }
   }
@@ -244,8 +262,8 @@ public final class KeptClass {
             .orElse(
                 Change.notCompared(
                     files.className(), tests.path, "cannot be run: the file is missing"));
-    if (options.policy().accepts(change)
-        && (options.force() || !tests.team.hasText())
+    if (policy.accepts(change)
+        && (force || !tests.team.hasText())
         && ran.problems().stream()
             .allMatch(problem -> classes.stream().anyMatch(it -> it.path.equals(problem.path())))) {
       accepted.add(change);
@@ -257,14 +275,10 @@ public final class KeptClass {
   }
 
   private void decide(TestClass tests, String test, Change change) {
-    if ((!options.force() && tests.team.tests().contains(test))
-        || !tests.text.tests().contains(test)) {
+    if ((!force && tests.team.tests().contains(test)) || !tests.text.tests().contains(test)) {
       changes.add(change.ofEditedTest());
-    } else if (options
-        .policy()
-        .accepts(
-            change,
-            files.className() + "." + tests.methodOf(test).map(Signature::word).orElse(test))) {
+    } else if (policy.accepts(
+        change, files.className() + "." + tests.methodOf(test).map(Signature::word).orElse(test))) {
       accepted.add(change);
       recordAgain(tests, test);
     } else {
@@ -293,7 +307,7 @@ public final class KeptClass {
 
   /** Whether a search for all targets is to replace the unedited tests. */
   public boolean polishes() {
-    return options.policy().polish() && exists() && changes.isEmpty() && isWritten();
+    return policy.polish() && exists() && changes.isEmpty() && isWritten();
   }
 
   /** Removes the unedited tests that cover nothing beyond some new ones, and returns them. */
@@ -322,7 +336,7 @@ public final class KeptClass {
 
   /** Whether this run writes them. Changes prevent that, unless some of them are accepted. */
   public boolean isWritten() {
-    return options.writesSuites()
+    return !policy.checks()
         && (changes.isEmpty() || (!accepted.isEmpty() && ran.problems().isEmpty()));
   }
 

@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.install.TestFolder.Effect;
 import org.farkas.app.jvm.kept.ClassFiles;
@@ -63,7 +66,8 @@ class TestFolderTest {
   }
 
   private Effect put(String suite) {
-    return tests.put("p.Tax", Optional.of(suite), Optional.empty());
+    SuiteText text = new SuiteText(Map.of("p/TaxTest.java", suite));
+    return tests.put("p.Tax", Optional.of(suite), SuiteRecord.ofGenerated(text));
   }
 
   private ClassFiles installed() {
@@ -118,8 +122,7 @@ class TestFolderTest {
     String edited = change(from, to);
 
     assertThat(put(NEWER)).isEqualTo(Effect.KEPT_EDITED);
-    assertThat(tests.put("p.Tax", Optional.empty(), Optional.empty()))
-        .isEqualTo(Effect.KEPT_EDITED);
+    assertThat(tests.remove("p.Tax")).isEqualTo(Effect.KEPT_EDITED);
     assertThat(installed().team().hasText()).isTrue();
     assertThat(file).content().isEqualTo(edited);
   }
@@ -149,7 +152,7 @@ class TestFolderTest {
 
     Files.delete(subject);
     assertThat(tests.deletedClasses()).containsExactly("p.Tax");
-    assertThat(tests.put("p.Tax", Optional.empty(), Optional.empty())).isEqualTo(Effect.REMOVED);
+    assertThat(tests.remove("p.Tax")).isEqualTo(Effect.REMOVED);
     assertThat(List.of(file, compiled)).noneMatch(Files::exists);
   }
 }
