@@ -22,10 +22,11 @@ import org.jspecify.annotations.NullMarked;
 record JavaRun(String name, List<Path> jars, Path out, Measured run) {
   private static final Duration LIMIT = Duration.ofHours(1);
 
-  static JavaRun of(Path root, String name, List<Path> jars, Path out, List<String> options)
+  /** Each run gets a new output folder, because Farkas would keep the tests of an earlier one. */
+static JavaRun of(Path root, String name, List<Path> jars, Path folder, List<String> options)
       throws Exception {
-    Files.createDirectories(out);
-    List<String> command =
+    Path out = Files.createTempDirectory(Files.createDirectories(folder), "run");
+List<String> command =
         new ArrayList<>(
             List.of(
                 root.resolve("farkas").toString(),
@@ -34,7 +35,7 @@ record JavaRun(String name, List<Path> jars, Path out, Measured run) {
                 name,
                 "--class-path",
                 JavaSuite.joined(jars),
-                "--force",
+                "--format=none",
                 "--out",
                 out.toString()));
     command.addAll(options);

@@ -150,7 +150,7 @@ class JavaClassTest extends JavaFixture {
               private static int limit = 3;
             }
             """);
-    assertThat(generateFor(file, "--budget", "300ms")).isEqualTo(1);
+    assertThat(generateFor(file, "--budget", "300ms")).isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(reasons(result("Vault")))
         .containsExactly(
@@ -214,18 +214,11 @@ class JavaClassTest extends JavaFixture {
             """);
     assertThat(generateFor(file, "--strategy", "jtexpert", "--budget", "1s")).as(said()).isZero();
 
-    assertThat(
-            generateFor(
-                file,
-                "--strategy",
-                "jtexpert",
-                "--budget",
-                "1s",
-                "--disable",
+    assertThat(generateAnew(file, "--strategy", "jtexpert", "--budget", "1s", "--disable",
                 "sequences,seeding",
                 "--strengthen",
                 "off"))
-        .isEqualTo(1);
+        .isEqualTo(ZERO_WITH_GAPS);
     assertThat(reasons(result("Gate"))).containsOnlyKeys(6, 7);
   }
 
@@ -234,7 +227,7 @@ class JavaClassTest extends JavaFixture {
   void countedWorkGivesTheSameSuiteAgain() throws IOException {
     generateFor(java("com.acme.Account", Files.readString(ACCOUNT)));
     String first = tests("com.acme.Account", "Test");
-    generateFor(java("com.acme.Account", Files.readString(ACCOUNT)));
+generateAnew(java("com.acme.Account", Files.readString(ACCOUNT)));
 
     assertThat(tests("com.acme.Account", "Test")).isEqualTo(first);
   }
@@ -286,11 +279,12 @@ class JavaClassTest extends JavaFixture {
     refused("[class-damaged]", "--class", "a.Sub", "--class-path", path);
   }
 
-  private void refused(String message, String... arguments) {
+  private void refused(String message, String... arguments) throws IOException {
+String out = Files.createTempDirectory(folder, "out").toString();
     assertThat(
             farkas(
                 Stream.concat(
-                        Stream.of("generate", "--out", results().toString()), Stream.of(arguments))
+                        Stream.of("generate", "--out", out), Stream.of(arguments))
                     .toList()))
         .isEqualTo(2);
     assertThat(errors.toString()).contains(message).containsOnlyOnce("error:");

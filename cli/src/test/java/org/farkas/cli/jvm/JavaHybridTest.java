@@ -65,7 +65,7 @@ class JavaHybridTest extends JavaFixture {
     generateFor(file, "--strategy", "evolve", "--hybrid", "cpg", "--budget", "1s");
     assertThat(tests("Lock", "Test")).contains("assertTrue(Lock.opens(733, 505, -864))");
 
-    generateFor(file, "--strategy", "evolve", "--hybrid", "none", "--budget", "1s");
+    generateAnew(file, "--strategy", "evolve", "--hybrid", "none", "--budget", "1s");
     assertThat(tests("Lock", "Test")).contains("assertFalse(").doesNotContain("assertTrue(Lock");
   }
 

@@ -57,7 +57,7 @@ class JavaIsolationTest extends JavaFixture {
                       victim,
                       server.getLocalPort(),
                       Files.writeString(folder.resolve("private"), "text")));
-      assertThat(generateFor(file, "--budget", "2s")).as(said()).isEqualTo(1);
+      assertThat(generateFor(file, "--budget", "2s")).as(said()).isEqualTo(ZERO_WITH_GAPS);
 
       server.setSoTimeout(1);
       assertThatThrownBy(server::accept).isInstanceOf(SocketTimeoutException.class);
@@ -131,7 +131,7 @@ class JavaIsolationTest extends JavaFixture {
               public static int stuck(int mode) { return mode == 42 ? java.math.BigInteger.TEN.pow(400_000_000).bitLength() : 0; }
             }
             """);
-    assertThat(generateFor(file, "--budget", "10s")).as(said()).isEqualTo(1);
+    assertThat(generateFor(file, "--budget", "10s")).as(said()).isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(result("Raw").get("findings"))
         .singleElement()

@@ -30,7 +30,7 @@ class JavaMutationTest extends JavaFixture {
       """;
 
   private int generate(String name, String source, String options) throws IOException {
-    return generateFor(java(name, source), ("--force " + options).split(" "));
+    return generateAnew(java(name, source), options.split(" "));
   }
 
   /** The mutants with a status, each as its text and its change. */
@@ -53,7 +53,7 @@ class JavaMutationTest extends JavaFixture {
   @Test
   void onlyTheEquivalentMutantSurvives() throws Exception {
     assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen on --budget 2s"))
-        .isEqualTo(1);
+        .isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(mutants("Tariff", "open")).containsExactly("a >= b replaced by a > b");
     assertThat(mutants("Tariff", "covered")).contains("grams > 2000 replaced by grams >= 2000");
@@ -80,7 +80,7 @@ class JavaMutationTest extends JavaFixture {
   @Test
   @InTier(Tier.ALL)
   void withoutStrengtheningTheSuiteIsOnlyMeasured() throws Exception {
-    assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen off")).isEqualTo(1);
+    assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen off")).isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(mutants("Tariff", "open")).contains("grams > 2000 replaced by grams >= 2000");
   }

@@ -171,7 +171,7 @@ class JavaProofTest extends JavaFixture {
               }
             }
             """);
-    assertThat(generateFor(source, "--budget=2s", "--strategy=evolve", "--hybrid=none")).isOne();
-    assertThat(generateFor(source, "--budget=4s", "--force")).as(said()).isZero();
+    assertThat(generateFor(source, "--budget=2s", "--strategy=evolve", "--hybrid=none")).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(generateAnew(source, "--budget=4s")).as(said()).isZero();
   }
 }
