@@ -23,10 +23,10 @@ record JavaRun(String name, List<Path> jars, Path out, Measured run) {
   private static final Duration LIMIT = Duration.ofHours(1);
 
   /** Each run gets a new output folder, because Farkas would keep the tests of an earlier one. */
-static JavaRun of(Path root, String name, List<Path> jars, Path folder, List<String> options)
+  static JavaRun of(Path root, String name, List<Path> jars, Path folder, List<String> options)
       throws Exception {
     Path out = Files.createTempDirectory(Files.createDirectories(folder), "run");
-List<String> command =
+    List<String> command =
         new ArrayList<>(
             List.of(
                 root.resolve("farkas").toString(),

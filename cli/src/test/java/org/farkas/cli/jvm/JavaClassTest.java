@@ -214,7 +214,14 @@ class JavaClassTest extends JavaFixture {
             """);
     assertThat(generateFor(file, "--strategy", "jtexpert", "--budget", "1s")).as(said()).isZero();
 
-    assertThat(generateAnew(file, "--strategy", "jtexpert", "--budget", "1s", "--disable",
+    assertThat(
+            generateAnew(
+                file,
+                "--strategy",
+                "jtexpert",
+                "--budget",
+                "1s",
+                "--disable",
                 "sequences,seeding",
                 "--strengthen",
                 "off"))
@@ -227,7 +234,7 @@ class JavaClassTest extends JavaFixture {
   void countedWorkGivesTheSameSuiteAgain() throws IOException {
     generateFor(java("com.acme.Account", Files.readString(ACCOUNT)));
     String first = tests("com.acme.Account", "Test");
-generateAnew(java("com.acme.Account", Files.readString(ACCOUNT)));
+    generateAnew(java("com.acme.Account", Files.readString(ACCOUNT)));
 
     assertThat(tests("com.acme.Account", "Test")).isEqualTo(first);
   }
@@ -280,12 +287,10 @@ generateAnew(java("com.acme.Account", Files.readString(ACCOUNT)));
   }
 
   private void refused(String message, String... arguments) throws IOException {
-String out = Files.createTempDirectory(folder, "out").toString();
+    String out = Files.createTempDirectory(folder, "out").toString();
     assertThat(
             farkas(
-                Stream.concat(
-                        Stream.of("generate", "--out", out), Stream.of(arguments))
-                    .toList()))
+                Stream.concat(Stream.of("generate", "--out", out), Stream.of(arguments)).toList()))
         .isEqualTo(2);
     assertThat(errors.toString()).contains(message).containsOnlyOnce("error:");
   }

@@ -97,7 +97,9 @@ class JavaExceptionsTest extends JavaFixture {
           public static void add(Unit other, long x) { try { other.total = x; } finally { x = 5 % (x | 1); } }
         }
         """;
-    assertThat(generateExceptions(source, "portfolio", "500ms")).as(said()).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(generateExceptions(source, "portfolio", "500ms"))
+        .as(said())
+        .isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(exits("open")).containsExactly("100 / (n | 1)", "5L % (x | 1L)");
     assertThat(exits("covered")).containsExactly("100 / n", "1 / n", "other.total");

@@ -51,7 +51,8 @@ class JavaMcdcTest extends JavaFixture {
                     SWITCHES + "return r; }"));
     generate(body, "--function=unit", "--criterion=condition,mcdc", "--minimise=greedy");
     List<String> ofC = verdicts(result("unit"));
-    generateAnew(java("Unit", "class Unit { static " + body + "}"),
+    generateAnew(
+        java("Unit", "class Unit { static " + body + "}"),
         "--criterion=condition,mcdc",
         "--budget=10s");
 

@@ -80,7 +80,8 @@ class JavaMutationTest extends JavaFixture {
   @Test
   @InTier(Tier.ALL)
   void withoutStrengtheningTheSuiteIsOnlyMeasured() throws Exception {
-    assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen off")).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen off"))
+        .isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(mutants("Tariff", "open")).contains("grams > 2000 replaced by grams >= 2000");
   }

@@ -171,7 +171,8 @@ class JavaProofTest extends JavaFixture {
               }
             }
             """);
-    assertThat(generateFor(source, "--budget=2s", "--strategy=evolve", "--hybrid=none")).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(generateFor(source, "--budget=2s", "--strategy=evolve", "--hybrid=none"))
+        .isEqualTo(ZERO_WITH_GAPS);
     assertThat(generateAnew(source, "--budget=4s")).as(said()).isZero();
   }
 }

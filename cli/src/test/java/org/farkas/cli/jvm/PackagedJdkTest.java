@@ -68,7 +68,9 @@ class PackagedJdkTest extends JavaFixture {
             }
             """);
 
-    assertThat(generateFor(source, "--budget=1s", "--strengthen=off")).as(said()).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(generateFor(source, "--budget=1s", "--strengthen=off"))
+        .as(said())
+        .isEqualTo(ZERO_WITH_GAPS);
     assertThat(reasons(result("Gate")).get(3)).contains("NumberFormatException", "from a test");
   }
 

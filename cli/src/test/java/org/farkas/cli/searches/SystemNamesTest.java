@@ -126,7 +126,8 @@ class SystemNamesTest extends JavaFixture {
         java(
             "Pin",
             "class Pin { static int f(int a, int b) { return a == 4711 && b == 815 ? 1 : 2; } }");
-    assertThat(generateFor(file, "--strategy=csb-stdg", "--hybrid=none", "--budget=1s")).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(generateFor(file, "--strategy=csb-stdg", "--hybrid=none", "--budget=1s"))
+        .isEqualTo(ZERO_WITH_GAPS);
     assertThat(generateAnew(file, "--strategy=csb-stdg", "--budget=1s")).isZero();
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.upgrade.jvm;
 
-import org.farkas.report.ModuleReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.farkas.app.jvm.StoredClass;
 import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.report.ModuleReport;
 import org.farkas.upgrade.OldFolder;
 import org.farkas.upgrade.Step;
 import org.jspecify.annotations.NullMarked;
@@ -39,8 +39,7 @@ final class SuiteRecords implements Step {
     /** A class without tests needs its record too, or its suite would count as missing. */
     boolean lacksRecord() {
       return !Files.exists(record())
-          && (Files.exists(folder.resolve(path()))
-              || (!findings && isOfSingleClass(folder)));
+          && (Files.exists(folder.resolve(path())) || (!findings && isOfSingleClass(folder)));
     }
   }
 
