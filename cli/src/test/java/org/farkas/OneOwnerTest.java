@@ -63,7 +63,7 @@ class OneOwnerTest {
             "a request for strengthening",
             "new SuiteStrengthener\\.Request",
             "new SuiteStrengthener.Request()",
-            List.of("FunctionStrengthening", "NamedFunctionRun")),
+            List.of("FunctionStrengthening")),
         Arguments.of(
             "a choice of checks",
             "new Check\\.(State|Query)\\(",

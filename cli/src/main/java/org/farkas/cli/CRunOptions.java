@@ -33,6 +33,7 @@ import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;
+import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
@@ -55,7 +56,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record CRunOptions(
     RunConfiguration configuration, Path path, List<String> clangFlags, Consumer<String> notes) {
-  /** Whether single functions are chosen, so that each gets its own suite. */
+  /** Whether the user chooses the functions, with {@code --function} or {@code --all}. */
   boolean choosesFunctions() {
     return !functions().isEmpty() || configuration.given().get(Options.ALL);
   }
@@ -80,11 +81,24 @@ record CRunOptions(
     return !configuration.given().get(Options.CONFIG).isEmpty();
   }
 
-  /** The options of a run that {@linkplain #choosesFunctions chooses functions}. */
-  CRunOptions ofFunctions() {
-    return isSourceFile()
+  /** For chosen functions of one source file, the keys about the whole project do not apply. */
+  CRunOptions withoutProjectKeys() {
+    return choosesFunctions() && isSourceFile()
         ? new CRunOptions(configuration.ofOneFile(), path, clangFlags, notes)
         : this;
+  }
+
+  /**
+   * The same with the functions that {@code farkas.yaml} chooses, as if the user had typed them.
+   */
+  RunConfiguration withChosenFunctions() {
+    Settings chosen =
+        new Settings(functions().stream().map(it -> new Setting(Options.FUNCTION, it)).toList());
+    return new RunConfiguration(
+        configuration.given().overriddenBy(chosen),
+        configuration.top(),
+        configuration.file(),
+        configuration.stored());
   }
 
   boolean isSourceFile() {
@@ -135,7 +149,8 @@ record CRunOptions(
         settings.all(Options.EXCLUDE),
         settings.all(Options.ALSO),
         build,
-        settings.convert(CRunOptions::callees));
+        settings.convert(CRunOptions::callees),
+        functions());
   }
 
   LibraryOptions library() {
@@ -150,11 +165,11 @@ record CRunOptions(
                         .toList()));
   }
 
-  private static LibraryOptions.Mode libraryMode(Settings settings) {
+  private LibraryOptions.Mode libraryMode(Settings settings) {
     String mode = settings.find(Options.LIBRARY).orElse("auto");
     return switch (mode) {
       case "auto" ->
-          settings.has(Options.CALLEES) || settings.has(Options.STRATEGY)
+          choosesFunctions() || settings.has(Options.CALLEES) || settings.has(Options.STRATEGY)
               ? LibraryOptions.Mode.KEEP
               : LibraryOptions.Mode.AUTO;
       case "on" -> LibraryOptions.Mode.ON;
@@ -202,7 +217,7 @@ record CRunOptions(
 
   /** The options of one file. Their {@code general()} has the functions that are chosen. */
   ModuleOptions module(Path file) {
-    FileSettings settings = FileSettings.of(configuration, file);
+    FileSettings settings = FileSettings.of(configuration, file).forSuiteOf(functions());
     Map<String, Settings> own = settings.byFunction();
     SourceRequest request = request(file, settings.general(), own);
     GenerateOptions general =
@@ -213,7 +228,7 @@ record CRunOptions(
         .flatMap(each -> each.contract().samples().stream())
         .flatMap(samples -> samples.warnings().stream())
         .forEach(warning -> notes.accept("warning: " + warning));
-    if (!choosesFunctions()) {
+    if (functions().isEmpty()) {
       options.forEach(
           (function, each) -> {
             if (!each.criterion().name().equals(general.criterion().name())) {
@@ -225,7 +240,7 @@ record CRunOptions(
         general,
         settings.sections(options),
         settings.fingerprints(general.criterion()),
-        settings.fixedBudgets(),
+        settings.fixedBudgets(choosesFunctions()),
         Optional.empty(),
         Optional.empty(),
         new RecordedCalls());
@@ -234,7 +249,7 @@ record CRunOptions(
   /** One program serves all functions of a file, so it has what the options of any need. */
   private SourceRequest request(Path file, Settings general, Map<String, Settings> own) {
     List<String> functions = functions();
-    boolean ownCriteria = choosesFunctions();
+
     Set<Decision.Kind> marks = new HashSet<>(general.convert(GenerateArguments::marks));
     Set<String> preconditions = new HashSet<>();
     CallArguments.precondition(general).ifPresent(preconditions::add);
@@ -244,11 +259,9 @@ record CRunOptions(
     List<Settings> tested = new ArrayList<>();
     own.forEach(
         (function, each) -> {
-          if (functions.contains(function) || each.get(Options.ALL)) {
-            tested.add(each);
-          }
-          if (ownCriteria) {
-            marks.addAll(each.convert(GenerateArguments::marks));
+          if (functions.contains(function)) {
+            tested.add(
+                each.filter(it -> it.isFromFile() || !it.option().equals(Options.POSTCONDITION)));
           }
           CallArguments.precondition(each).ifPresent(preconditions::add);
           calls.put(function, each.get(Options.CALLS));
@@ -269,7 +282,8 @@ record CRunOptions(
             Set.copyOf(functions),
             new CallCounts(general.get(Options.CALLS), calls),
             preconditions,
-            new FurtherArguments(general.convert(CallArguments::variadic), variadic, !ownCriteria),
+            new FurtherArguments(
+                general.convert(CallArguments::variadic), variadic, functions.isEmpty()),
             general.get(Options.VOLATILE_READS),
             general.convert(CallArguments::preparations).withOwn(preparations),
             general.convert(AllocatorArguments::of),

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.CommittedFolder;
-import org.farkas.app.committed.RunRecord;
 import org.farkas.app.committed.StoredOptions;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.DiagnosticException;
@@ -165,15 +164,25 @@ final class CheckCommand extends Subcommand {
 
   private static ExitStatus check(
       Session session, Path out, Optional<String> path, Settings given, boolean asked) {
+    List<String> paths = path.map(List::of).orElseGet(() -> new CommittedFolder(out).paths());
+    ExitStatus status = ExitStatus.DECIDED;
+    for (String each : paths) {
+      status = status.and(checkPath(session, out, each, given, asked));
+    }
+    return status;
+  }
+
+  private static ExitStatus checkPath(
+      Session session, Path out, String path, Settings given, boolean asked) {
     CommittedFolder folder = new CommittedFolder(out);
     FileArguments file = new FileArguments();
-    file.file = path.orElseGet(() -> RunRecord.resolved(out, folder.command().path()));
+    file.file = path;
     Settings all =
-        (folder.exists() ? folder.settings() : Settings.NONE)
+        (folder.exists() ? folder.settings(file.path(), given) : Settings.NONE)
             .overriddenBy(given)
             .overriddenBy(setting(Options.OUT, out.toString()))
             .overriddenBy(setting(Options.ONLY_CHECK, "true"));
-    Optional<StoredOptions> stored = StoredOptions.of(all);
+    Optional<StoredOptions> stored = StoredOptions.of(all, file.path());
     List<String> flags = stored.map(it -> StoredFlags.unlessGiven(it, session)).orElse(List.of());
     if (stored.isPresent()) {
       RunConfiguration configuration = CodeUnderTest.of(file, all).configuration();

@@ -5,6 +5,7 @@ import static org.farkas.job.options.Values.bad;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.farkas.app.committed.StoredOptions;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.jvm.JavaInput;
@@ -49,13 +50,12 @@ record CodeUnderTest(Optional<Path> path, boolean isJava, RunConfiguration confi
     return new CodeUnderTest(path, true, RunConfiguration.of(Option.Language.JAVA, given, found));
   }
 
-  Option.Language language() {
-    return isJava ? Option.Language.JAVA : Option.Language.C;
+  CodeUnderTest with(StoredOptions stored) {
+    return new CodeUnderTest(path, isJava, configuration.withStored(stored.byFunction()));
   }
 
-  /** Whether each file or class gets a suite that later runs keep. */
-  boolean isProject(Session session) {
-    return isJava || !cOptions(session).choosesFunctions();
+  Option.Language language() {
+    return isJava ? Option.Language.JAVA : Option.Language.C;
   }
 
   JavaInput javaInput() {

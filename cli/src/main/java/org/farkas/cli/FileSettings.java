@@ -8,9 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
+import org.farkas.app.committed.RunRecord;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.SourceSpan;
@@ -40,12 +42,16 @@ record FileSettings(
     Map<String, SourceSpan> places) {
   static FileSettings of(RunConfiguration configuration, Path source) {
     if (configuration.file().isEmpty()) {
-      return new FileSettings(configuration.given(), Settings.NONE, Map.of(), Map.of());
+      return new FileSettings(
+          configuration.given(), Settings.NONE, configuration.stored(), Map.of());
     }
     ConfigurationFile file = configuration.file().get();
-    Map<String, Settings> functions = file.functions(source);
+    Map<String, Settings> functions = new LinkedHashMap<>(file.functions(source));
     Map<String, SourceSpan> places = new HashMap<>();
     functions.keySet().forEach(name -> places.put(name, file.placeOf(source, name)));
+    configuration
+        .stored()
+        .forEach((name, own) -> functions.merge(name, own, FileSettings::layered));
     return new FileSettings(
         configuration.given(),
         layered(configuration.top(), file.settings(source)),
@@ -55,6 +61,35 @@ record FileSettings(
 
   private static Settings layered(Settings lower, Settings upper) {
     return lower.overriddenBy(upper, ShapeArguments::shortest);
+  }
+
+  /**
+   * The same for a run of some functions. They share a suite and its criterion, so the file gets
+   * the criteria of all, and the other options of the suite if there is only one function.
+   */
+  FileSettings forSuiteOf(List<String> functions) {
+    if (functions.size() == 1) {
+      Settings own = ofFunctions.getOrDefault(functions.getFirst(), Settings.NONE);
+      Settings ofSuite =
+          own.filter(
+              it -> it.option().equals(Options.POSTCONDITION) || !RunRecord.isOfFunction(it));
+      return new FileSettings(given, layered(ofFile, ofSuite), ofFunctions, places);
+    }
+    List<Settings> sections =
+        functions.stream().map(it -> ofFunctions.getOrDefault(it, Settings.NONE)).toList();
+    if (sections.stream().noneMatch(it -> it.has(Options.CRITERION))) {
+      return this;
+    }
+    String all =
+        sections.stream()
+            .flatMap(
+                it ->
+                    Stream.of(
+                        layered(ofFile, it).find(Options.CRITERION).orElse("mcdc").split(",", -1)))
+            .distinct()
+            .collect(Collectors.joining(","));
+    Settings shared = new Settings(List.of(new Setting(Options.CRITERION, all)));
+    return new FileSettings(given, layered(ofFile, shared), ofFunctions, places);
   }
 
   /** For functions without a section. */
@@ -68,10 +103,16 @@ record FileSettings(
     return all;
   }
 
-  /** See {@code ModuleOptions.fixedBudgets}. */
-  Map<String, Boolean> fixedBudgets() {
-    Map<String, Boolean> fixed = new HashMap<>(Map.of("", general().has(Options.BUDGET)));
-    byFunction().forEach((name, each) -> fixed.put(name, each.has(Options.BUDGET)));
+  /**
+   * See {@code ModuleOptions.fixedBudgets}.
+   *
+   * @param filtered whether the user chooses the functions, so that each gets the default budget
+   */
+  Map<String, Boolean> fixedBudgets(boolean filtered) {
+    boolean byDefault = filtered && !general().has(Options.TOTAL_BUDGET);
+    Map<String, Boolean> fixed =
+        new HashMap<>(Map.of("", byDefault || general().has(Options.BUDGET)));
+    byFunction().forEach((name, each) -> fixed.put(name, byDefault || each.has(Options.BUDGET)));
     return fixed;
   }
 

@@ -56,29 +56,32 @@ final class GenerateCommand extends Subcommand {
       return given.filter(_ -> paths.size() <= 1).map(each -> new Line(file, each));
     }
 
-    /** A project run also applies the options that earlier runs have stored. */
+    /** Also applies the options that earlier runs have stored. */
     ExitStatus runWithStoredOptions(Session session) {
       CodeUnderTest typed = CodeUnderTest.of(file, given);
       new OutputFolders(session).openToWrite(typed.configuration().settings().get(Options.OUT));
-      Optional<StoredOptions> found =
-          typed.isProject(session)
-              ? StoredOptions.of(typed.configuration().settings())
-              : Optional.empty();
+      Path path = typed.path().orElse(Path.of(""));
+      Optional<StoredOptions> found = StoredOptions.of(typed.configuration().settings(), path);
       if (found.isEmpty()) {
         return run(session, typed);
       }
       StoredOptions stored = found.get();
-      Path path = typed.path().orElse(Path.of(""));
       CodeUnderTest code = CodeUnderTest.of(file, stored.under(given, path, typed.language()));
       stored.requireUsable(code.configuration().settings(), path);
       List<String> flags = code.isJava() ? List.of() : StoredFlags.unlessGiven(stored, session);
       stored.announce(given, code.configuration(), flags, session.console()::note);
       StoredFlags.noteReplaced(stored, session);
-      return run(session.withDefaultFlags(flags), code);
+      return run(session.withDefaultFlags(flags), code.with(stored));
     }
 
+    /** Runs a line that already has the stored options, apart from those of single functions. */
     ExitStatus run(Session session) {
-      return run(session, CodeUnderTest.of(file, given));
+      CodeUnderTest code = CodeUnderTest.of(file, given);
+      return run(
+          session,
+          StoredOptions.of(code.configuration().settings(), code.path().orElse(Path.of("")))
+              .map(code::with)
+              .orElse(code));
     }
 
     private static ExitStatus run(Session session, CodeUnderTest code) {
@@ -105,7 +108,7 @@ final class GenerateCommand extends Subcommand {
     private static ExitStatus generate(Session session, CodeUnderTest code) {
       return code.isJava()
           ? new JavaCommand(session, code).call()
-          : new ProjectCommand(session, code.cOptions(session)).call();
+          : new ProjectCommand(session, code.cOptions(session).withoutProjectKeys()).call();
     }
   }
 }

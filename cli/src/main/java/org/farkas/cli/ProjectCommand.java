@@ -12,7 +12,6 @@ import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.project.CProject;
-import org.farkas.app.project.FunctionRun;
 import org.farkas.app.project.library.LibraryOptions;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.store.ProjectLayout;
@@ -31,7 +30,7 @@ import org.farkas.report.console.ProjectSummary;
 import org.farkas.report.json.ProjectJson;
 import org.jspecify.annotations.NullMarked;
 
-/** {@code farkas generate} for C and C++: runs a project or single functions. */
+/** {@code farkas generate} for C and C++. */
 @NullMarked
 record ProjectCommand(Session session, CRunOptions options) {
   ExitStatus call() {
@@ -45,17 +44,7 @@ record ProjectCommand(Session session, CRunOptions options) {
                   + " finds no other file to link: name the folder instead of the file, or use"
                   + " --with");
     }
-    return options.choosesFunctions() ? functions() : project();
-  }
-
-  private ExitStatus functions() {
-    CRunOptions own = options.ofFunctions();
-    ProjectOptions project = own.configuration().unitOptions(own.criterion());
-    return new FunctionRun(
-            own.selection(), project, own::module, session.engines(), session.console())
-        .run(session.budget())
-        .map(session.console()::unitsDone)
-        .orElse(ExitStatus.INTERRUPTED);
+    return project();
   }
 
   /** Refuses bad options before a module is searched, so that its stored suite is kept. */
@@ -111,7 +100,7 @@ record ProjectCommand(Session session, CRunOptions options) {
     List<String> flags = StoredFlags.asStored(options.clangFlags(), committed.out());
     ProjectOptions project =
         configuration.projectOptions(
-            options.criterion(), SparkArguments.cluster(configuration, console));
+            options.criterion(), SparkArguments.cluster(options.withChosenFunctions(), console));
     new OutputFolder(committed.out(), "", true).requireFitForProject();
     committed.adviceToUntrack().filter(_ -> project.writesSuites()).ifPresent(console::note);
     ProjectJob.Outcome outcome;
@@ -131,13 +120,16 @@ record ProjectCommand(Session session, CRunOptions options) {
         }
       }
     }
+    boolean detailed = options.choosesFunctions() && project.cluster().isEmpty();
     console.print(
-        ProjectSummary.of(
-            outcome.report(),
-            project.out(),
-            (System.nanoTime() - startNanos) / 1_000_000,
-            configuration.settings().get(Options.ALL_FINDINGS),
-            console.style()));
+        detailed
+            ? ProjectSummary.afterDetails(outcome.report(), console.style())
+            : ProjectSummary.of(
+                outcome.report(),
+                project.out(),
+                (System.nanoTime() - startNanos) / 1_000_000,
+                configuration.settings().get(Options.ALL_FINDINGS),
+                console.style()));
     advice.ifPresent(each -> console.print("\n" + each + "\n"));
     if (outcome.report().failures().stream()
         .anyMatch(each -> each.message().contains("file not found"))) {

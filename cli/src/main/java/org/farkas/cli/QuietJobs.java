@@ -75,7 +75,9 @@ record QuietJobs(Session session, FileArguments project, Settings given) impleme
   @Override
   public void run(Path out, Settings settings) {
     List<String> flags =
-        StoredOptions.of(in(out)).map(it -> StoredFlags.unlessGiven(it, session)).orElse(List.of());
+        StoredOptions.of(in(out), project.path())
+            .map(it -> StoredFlags.unlessGiven(it, session))
+            .orElse(List.of());
     ExitStatus status =
         new GenerateCommand.Line(project, settings.overriddenBy(given).overriddenBy(in(out)))
             .run(session.withDefaultFlags(flags));

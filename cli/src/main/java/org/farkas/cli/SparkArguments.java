@@ -43,6 +43,9 @@ final class SparkArguments {
           Options.INSTALL,
           Options.JOBS);
 
+  /** Among the arguments of a task, starts the stored options of a function. */
+  private static final String SECTION = "for=";
+
   private SparkArguments() {}
 
   /** The cluster, if one is named. Its tasks get the command line, and read the file. */
@@ -100,16 +103,42 @@ final class SparkArguments {
         arguments.add(each.option().name() + "=" + each.text());
       }
     }
+    configuration
+        .stored()
+        .forEach(
+            (function, own) -> {
+              arguments.add(SECTION + function);
+              own.entries()
+                  .forEach(each -> arguments.add(each.option().name() + "=" + each.text()));
+            });
     return arguments;
   }
 
   /** The settings that the driver has sent to a task, with the task's output folder. */
   static Settings ofTask(List<String> arguments, Path out) {
     List<Setting> settings = new ArrayList<>(List.of(new Setting(Options.OUT, out.toString())));
-    for (String each : arguments) {
-      String[] parts = each.split("=", 2);
-      settings.add(new Setting(Options.named(parts[0]).orElseThrow(), parts[1]));
-    }
+    arguments.stream()
+        .takeWhile(it -> !it.startsWith(SECTION))
+        .forEach(it -> settings.add(setting(it)));
     return new Settings(settings);
+  }
+
+  /** The stored options of functions among those arguments. */
+  static Map<String, Settings> storedOfTask(List<String> arguments) {
+    Map<String, Settings> stored = new HashMap<>();
+    String function = "";
+    for (String each : arguments) {
+      if (each.startsWith(SECTION)) {
+        function = each.substring(SECTION.length());
+      } else if (!function.isEmpty()) {
+        stored.merge(function, new Settings(List.of(setting(each))), Settings::followedBy);
+      }
+    }
+    return stored;
+  }
+
+  private static Setting setting(String argument) {
+    String[] parts = argument.split("=", 2);
+    return new Setting(Options.named(parts[0]).orElseThrow(), parts[1]);
   }
 }

@@ -56,7 +56,11 @@ public final class TaskMain {
     // The driver has found the sources and their flags, and has printed all notes about options.
     CRunOptions options =
         new CRunOptions(
-            RunConfiguration.of(Option.Language.C, given, file), Path.of(""), List.of(), _ -> {});
+            RunConfiguration.of(Option.Language.C, given, file)
+                .withStored(SparkArguments.storedOfTask(order.arguments())),
+            Path.of(""),
+            List.of(),
+            _ -> {});
     if (order.kind().equals(LinkTask.class.getSimpleName())) {
       return RecordJson.parse(order.work(), LinkTask.class).run(place, options::module);
     }

@@ -21,10 +21,8 @@ import org.farkas.job.CrashReport;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
-import org.farkas.job.project.ProjectJob;
 import org.farkas.report.Report;
 import org.farkas.report.console.ProgressDisplay;
-import org.farkas.report.console.RequirementSummary;
 import org.farkas.report.console.Style;
 import org.farkas.report.console.Summary;
 import org.farkas.schedule.Progress;
@@ -129,18 +127,14 @@ public final class TerminalConsole implements UserInterface {
       out.println();
     }
     anySummary = true;
-    out.print(Summary.of(report, style, allFindings));
+    // The front end reads a project's files by their absolute paths.
+    String here = ProjectFiles.real(Path.of("")) + "/";
+    out.print(Summary.of(report, style, allFindings).replace(" " + here, " "));
     if (!written.isEmpty()) {
       out.println();
       written.forEach(file -> out.println("  " + file));
     }
     out.flush();
-  }
-
-  /** Ends a run whose units have had their summaries. */
-  ExitStatus unitsDone(ProjectJob.Outcome outcome) {
-    print(RequirementSummary.of(outcome.report(), style));
-    return outcome.status();
   }
 
   @Override

@@ -10,11 +10,13 @@ import java.lang.annotation.Annotation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.jvm.JavaInput;
 import org.farkas.base.Budget;
+import org.farkas.job.output.ResultFolders;
 import org.farkas.replay.store.StoredJson;
 import org.farkas.report.console.Style;
 import org.farkas.report.json.JsonSchema;
@@ -124,12 +126,30 @@ public abstract class CommandLineFixture {
     return farkas(List.of(arguments));
   }
 
-  /** Makes a text the C file, generates for it into {@link #results()}; the exit code. */
+  /**
+   * Makes a text the C file, generates for it into {@link #results()}, and returns the exit code. A
+   * run of chosen functions starts with an empty folder, unless it resumes.
+   */
   protected int generate(String text, String... options) throws IOException {
+    if (Stream.of(options).anyMatch(it -> it.matches("--(all|function(=.*)?)"))
+        && !List.of(options).contains("--resume")) {
+      deleteResults();
+    }
     List<String> arguments = new ArrayList<>(List.of("generate", source(text).toString()));
     arguments.addAll(List.of("--out", results().toString(), "--force"));
     arguments.addAll(List.of(options));
     return farkas(arguments);
+  }
+
+  /** Deletes {@link #results()}, so that the next run keeps no tests or options. */
+  protected void deleteResults() throws IOException {
+    if (Files.exists(results())) {
+      try (Stream<Path> all = Files.walk(results())) {
+        for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(each);
+        }
+      }
+    }
   }
 
   /** All that the last command said, to explain a failure. */
@@ -145,27 +165,54 @@ public abstract class CommandLineFixture {
     return folder.resolve("out");
   }
 
-  /** A unit's result, which must be of the published form. */
+  /** The result of a class, or of the file with a function. It must be of the published form. */
   protected JsonNode result(String unit) throws IOException {
     return result(results(), unit);
   }
 
   public static JsonNode result(Path results, String unit) throws IOException {
-    JsonNode result =
-        StoredJson.mapper().readTree(results.resolve(unit).resolve("result.json").toFile());
+    Path own = results.resolve(unit).resolve("result.json");
+    Path file =
+        Files.exists(own) ? own : functionFolder(results, unit).resolveSibling("result.json");
+    JsonNode result = StoredJson.mapper().readTree(file.toFile());
     assertThat(JsonSchema.validate(Path.of(SCHEMA), result)).isEmpty();
     return result;
   }
 
-  /** The units that have results, in the order of their names. */
-  protected List<String> units() throws IOException {
-    try (Stream<Path> units = Files.list(results())) {
-      return units.map(unit -> unit.getFileName().toString()).sorted().toList();
-    }
+  /** The folder with the stored inputs and the certificates of a C or C++ function. */
+  protected Path functionFolder(String function) {
+    return functionFolder(results(), function);
   }
 
-  protected String suite(String unit) throws IOException {
-    return Files.readString(results().resolve("%s/tests/test_%s.c".formatted(unit, unit)));
+  public static Path functionFolder(Path results, String function) {
+    List<Path> found = functionFolders(results).filter(it -> it.endsWith(function)).toList();
+    assertThat(found).as("the folders of %s in %s", function, results).hasSize(1);
+    return found.getFirst();
+  }
+
+  private static Stream<Path> functionFolders(Path results) {
+    return ResultFolders.in(results.resolve("modules")).stream()
+        .flatMap(it -> ResultFolders.in(it).stream());
+  }
+
+  /** The C and C++ functions that were searched, in the order of their names. */
+  protected List<String> units() {
+    return functionFolders(results()).map(it -> it.getFileName().toString()).sorted().toList();
+  }
+
+  /** The C suite of the file with a function. */
+  protected String suite(String function) throws IOException {
+    Path module = functionFolder(function).getParent().getFileName();
+    return Files.readString(results().resolve("tests/test_%s.c".formatted(module)));
+  }
+
+  /** The items of a result that lie in the body of a function. */
+  public static List<JsonNode> itemsOf(JsonNode result, String function) {
+    return result
+        .get("items")
+        .valueStream()
+        .filter(item -> item.get("function").asText().equals(function))
+        .toList();
   }
 
   /** The targets that are not covered: text, outcome, verdict. */
@@ -203,8 +250,8 @@ public abstract class CommandLineFixture {
   }
 
   /**
-   * Generates for all functions of a text; the targets that are not covered, each behind its unit's
-   * name. All tests must stand in the test programs as they should.
+   * Generates for all functions of a text; the targets that are not covered, each after the name of
+   * its function. All tests must stand in the test programs as they should.
    */
   protected List<String> notCoveredIn(String text, String... options) throws IOException {
     List<String> all = new ArrayList<>(List.of("--all"));
@@ -213,13 +260,23 @@ public abstract class CommandLineFixture {
       all.addAll(1, List.of("--budget", "10s"));
     }
     assertThat(generate(text, all.toArray(String[]::new))).as(said()).isLessThan(2);
-    List<String> found = new ArrayList<>();
-    for (String unit : units()) {
-      for (JsonNode test : result(unit).get("tests")) {
-        assertThat(test.get("program").asText()).as(test.toString()).isIn("compared", "finding");
-      }
-      notCovered(result(unit)).forEach(target -> found.add(unit + ": " + target));
+    JsonNode result = result("modules/unit");
+    for (JsonNode test : result.get("tests")) {
+      assertThat(test.get("program").asText()).as(test.toString()).isIn("compared", "finding");
     }
-    return found;
+    return result
+        .get("items")
+        .valueStream()
+        .filter(item -> !item.get("verdict").asText().equals("covered"))
+        .sorted(Comparator.comparing(item -> item.get("function").asText()))
+        .map(
+            item ->
+                "%s: %s %s %s"
+                    .formatted(
+                        item.get("function").asText(),
+                        item.get("text").asText(),
+                        item.get("outcome").asText(),
+                        item.get("verdict").asText()))
+        .toList();
   }
 }

@@ -112,7 +112,8 @@ class RunOptionsTest {
                 List.of(),
                 List.of(),
                 new BuildRequest("", "", List.of(), false),
-                Callees.VALUES));
+                Callees.VALUES,
+                List.of()));
     assertThat(c(source).module(source).sections().options().get("f").work().seed()).isEqualTo(7);
 
     assertThat(c(root).selection())
@@ -123,7 +124,8 @@ class RunOptionsTest {
                 List.of(),
                 List.of(),
                 new BuildRequest("", "", List.of(), false),
-                Callees.VALUES));
+                Callees.VALUES,
+                List.of()));
     assertThat(c(source, "--config=" + yaml).module(source).general().functions())
         .containsExactly("f");
   }

@@ -81,6 +81,11 @@ public record Assumption(
     return new Assumption(Kind.OBJECT_START, object, "it starts where the pointer points", false);
   }
 
+  /** A target of a callee is infeasible from this function, which the user has chosen. */
+  public static Assumption onlyCallsOf(String function) {
+    return new Assumption(Kind.ONLY_CALLS, function, "other callers may reach it", false);
+  }
+
   /** The same where it is known how far before the start something would have to lie. */
   public static Assumption objectStart(String object, long bytesBefore) {
     String detail = "no element exists %d bytes before it".formatted(bytesBefore);
@@ -169,6 +174,8 @@ public record Assumption(
     STUB_OUTPUT,
     /** Where in memory an object lies: another in every program that is built, or run. */
     ADDRESS,
+    /** Only calls of one function count, because the user has left out the other callers. */
+    ONLY_CALLS,
     /** A {@link NamedAssumption} that the user has accepted; the subject is its key. */
     ACCEPTED;
 

@@ -70,7 +70,7 @@ public final class PluginMain {
 
   private static RunConfiguration withStoredOptions(Settings given, Path root, BuildLog log) {
     RunConfiguration typed = configuration(given, root);
-    return StoredOptions.of(typed.settings())
+    return StoredOptions.of(typed.settings(), root)
         .map(
             stored -> {
               RunConfiguration all =

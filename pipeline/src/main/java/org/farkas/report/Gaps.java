@@ -54,25 +54,6 @@ public final class Gaps {
         .toList();
   }
 
-  /** What requirements and justifications need to know of a function's own suite. */
-  public static ModuleReport summary(Report report) {
-    String file = report.header().file();
-    String function = report.header().shown(report.header().function());
-    return new ModuleReport(
-        file,
-        "",
-        report.testsInSuite(),
-        List.of(new ModuleReport.FunctionEntry(function, file, report.totals(), false)),
-        report.totalsByCriterion(),
-        of(report, UnaryOperator.identity(), UnaryOperator.identity()),
-        List.of(),
-        List.of(),
-        "",
-        0,
-        0,
-        List.of());
-  }
-
   private static ModuleReport.GapKind kind(Report.Item item) {
     return switch (item.verdict()) {
       case Verdict.Open _ -> ModuleReport.GapKind.OPEN;

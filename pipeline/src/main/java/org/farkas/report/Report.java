@@ -339,6 +339,39 @@ public record Report(
         effort);
   }
 
+  /** The same for display under a title, which takes the place of the function. */
+  public Report titled(String title) {
+    return new Report(
+        new Header(
+            header.toolVersion,
+            header.language,
+            header.file,
+            header.sourceHash,
+            title,
+            header.criterion,
+            header.strategy,
+            header.seed,
+            header.precondition,
+            header.calls,
+            header.volatileReads,
+            header.missingProtection,
+            header.targetModel,
+            header.names),
+        interrupted,
+        items,
+        conditions,
+        decisions,
+        tests,
+        paths,
+        findings,
+        requiredPreconditions,
+        replayMismatches,
+        arguments,
+        minimalSuite,
+        hints,
+        effort);
+  }
+
   /** The same with one more hint. */
   public Report withHint(String hint) {
     List<String> all = Stream.concat(hints.stream(), Stream.of(hint)).toList();

@@ -93,6 +93,11 @@ public record GenerateOptions(
     return source.file();
   }
 
+  /** Whether {@code --function} or {@code --all} asks for a longer search and a detailed result. */
+  public boolean isFiltered() {
+    return all || !functions.isEmpty();
+  }
+
   /** The same for other functions. */
   public GenerateOptions withFunctions(List<String> others) {
     return with(source, others, work, format);

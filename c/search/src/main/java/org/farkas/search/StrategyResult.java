@@ -171,6 +171,20 @@ public record StrategyResult(
         effort.plus(earlier.effort()));
   }
 
+  /** The same with the effort and the counts of a search added to its own. */
+  public StrategyResult withFiguresOf(StrategyResult search) {
+    return new StrategyResult(
+        candidates,
+        findings,
+        requiredPreconditions,
+        mismatches,
+        certificates,
+        search.paths.or(() -> paths),
+        search.refinement.or(() -> refinement),
+        complete,
+        effort.plus(search.effort));
+  }
+
   /** The same with other certificates. */
   public StrategyResult withCertificates(List<Certificate> others) {
     return new StrategyResult(

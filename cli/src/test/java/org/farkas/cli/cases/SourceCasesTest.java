@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.farkas.cli.CommandLineFixture;
-import org.farkas.cli.SharedFunctionRun;
 import org.farkas.cli.cases.SourceCase.Stage;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Modules;
@@ -146,23 +145,27 @@ class SourceCasesTest extends CommandLineFixture {
       options.add("--strengthen=off");
     }
     options.addAll(run.options());
-    int status = run.java() ? runJava(cases, options) : runC(cases, options, run.stage());
+    int status = run.java() ? runJava(cases, options) : runC(cases, options);
     assertThat(status).as(said()).isLessThan(2);
     assertThat(said()).doesNotContain("[step-failed]");
   }
 
-  private int runC(List<SourceCase> cases, List<String> options, Stage stage) throws IOException {
+  private int runC(List<SourceCase> cases, List<String> options) throws IOException {
     if (options.stream().noneMatch(each -> each.startsWith("--function"))) {
       options.addFirst("--all");
     }
-    try (SharedFunctionRun run = new SharedFunctionRun(options, stage != Stage.VERDICTS, out)) {
-      for (SourceCase each : cases) {
-        Path own = Files.createTempDirectory(shared, each.name());
-        String name = each.file().toString().endsWith(".c") ? "unit.c" : "unit.cpp";
-        OUTPUT.put(each, run.add(Files.copy(each.file(), own.resolve(name)), own.resolve("out")));
-      }
-      return run.run().code();
+    int worst = 0;
+    for (SourceCase each : cases) {
+      Path own = Files.createTempDirectory(shared, each.name());
+      String name = each.file().toString().endsWith(".c") ? "unit.c" : "unit.cpp";
+      Path file = Files.copy(each.file(), own.resolve(name));
+      List<String> line =
+          new ArrayList<>(List.of("generate", file + "", "--out=" + own.resolve("out")));
+      line.addAll(options);
+      worst = Math.max(worst, farkas(line));
+      OUTPUT.put(each, List.of(own.resolve("out/modules/unit")));
     }
+    return worst;
   }
 
   private int runJava(List<SourceCase> cases, List<String> options) throws IOException {

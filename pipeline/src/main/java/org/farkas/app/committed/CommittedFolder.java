@@ -147,12 +147,31 @@ public record CommittedFolder(Path out) {
                     "restore it, or run farkas generate with --forget all and your options"));
   }
 
-  /** The options of a check. With those of the last search, it can use the cached results. */
-  public Settings settings() {
+  /**
+   * The options of a check of a path. With those of the last search, it can use the cached results.
+   *
+   * @param given its command line, whose functions or classes replace the stored ones
+   */
+  public Settings settings(Path path, Settings given) {
+    RunRecord command = StoredScope.of(command(), path, out);
+    boolean keepsFilter =
+        command.hasPath(path, out) && given.entries().stream().noneMatch(RunRecord::isFilter);
     return LastRun.read(out)
         .map(it -> it.given().settings(out, RunRecord::steersSearch))
         .orElse(Settings.NONE)
-        .overriddenBy(command().settings(out, RunRecord::isCommitted));
+        .overriddenBy(
+            command.settings(
+                out, it -> RunRecord.isCommitted(it) || (keepsFilter && RunRecord.isFilter(it))));
+  }
+
+  /** The same without the stored choice of functions or classes. */
+  public Settings settingsOfAllCode(Path path) {
+    return settings(path, Settings.NONE).filter(it -> !RunRecord.isFilter(it));
+  }
+
+  /** What a check without a path checks, as it reads from the working folder. */
+  public List<String> paths() {
+    return command().commands().stream().map(it -> RunRecord.resolved(out, it.path())).toList();
   }
 
   private Stream<Path> records() {
@@ -207,11 +226,17 @@ public record CommittedFolder(Path out) {
     OutputFolder folder = new OutputFolder(out, "", true);
     if (generates(all)) {
       Settings given =
-          configuration.given().filter(it -> RunRecord.isCommitted(it) || RunRecord.isCommand(it));
-      RunRecord now = RunRecord.of(out, path, given, flags);
+          configuration
+              .given()
+              .filter(
+                  it ->
+                      RunRecord.isCommitted(it)
+                          || RunRecord.isCommand(it)
+                          || RunRecord.isFilter(it));
+      RunRecord now = RunRecord.of(out, path, given, flags).byFunction();
       RunRecord whole =
           stored()
-              .map(it -> it.without(all.all(Options.FORGET), out).followedBy(now, out))
+              .map(it -> StoredScope.after(it.without(all.all(Options.FORGET), out), now, out))
               .orElse(now);
       folder.store(OutputFile.text(Manifest.OPTIONS_FILE, RecordJson.write(whole), false));
       append(ATTRIBUTES.path(), new String(ATTRIBUTES.content(), StandardCharsets.UTF_8));

@@ -1,5 +1,8 @@
 package org.farkas.app.committed;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +29,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param options by their names
  * @param flags those after {@code --}
+ * @param functions by the name of a function, the options that were given together with it
+ * @param otherFiles the commands for other source files, if the path is one
  * @param strictChecks the default of {@code --strict-checks}; earlier releases do not write it
  */
 @NullMarked
@@ -34,7 +39,11 @@ public record RunRecord(
     String path,
     Map<String, List<String>> options,
     List<String> flags,
-    boolean strictChecks) {
+    boolean strictChecks,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        Map<String, Map<String, List<String>>> functions,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<RunRecord> otherFiles) {
   /** With {@code --forget}, the name of all options and flags together. */
   static final String ALL = "all";
 
@@ -82,6 +91,19 @@ public record RunRecord(
         || (option.equals(Options.BUILD) && !isCommand(setting));
   }
 
+  /** Whether a value chooses functions or classes. Only a check applies the stored ones. */
+  static boolean isFilter(Setting setting) {
+    return List.of(Options.FUNCTION, Options.CLASS).contains(setting.option());
+  }
+
+  /** Whether a value describes the inputs or the code of the functions that are named with it. */
+  public static boolean isOfFunction(Setting setting) {
+    Option<?> option = setting.option();
+    return isCommitted(setting)
+        && !OF_SUITES.contains(option)
+        && option.isAllowedAt(Option.Level.FUNCTION);
+  }
+
   /** Whether a value is for the shell. A record only says that there was one. */
   static boolean isCommand(Setting setting) {
     return setting.option().equals(Options.TEST_COMMAND)
@@ -116,7 +138,68 @@ public record RunRecord(
                                             .startsWith(ProjectFiles.real(out).resolveSibling(""))
                                     ? each
                                     : relative.apply(each))));
-    return new RunRecord(FORMAT, relative.apply(path.toString()), options, flags, true);
+    return new RunRecord(
+        FORMAT, relative.apply(path.toString()), options, flags, true, Map.of(), List.of());
+  }
+
+  /**
+   * The same with the options of the named functions kept apart, so that no other one gets them.
+   */
+  RunRecord byFunction() {
+    List<String> names = options.getOrDefault(Options.FUNCTION.name(), List.of());
+    Map<String, List<String>> own = new TreeMap<>(options);
+    own.keySet()
+        .removeIf(
+            it ->
+                names.isEmpty() || !isOfFunction(new Setting(Options.named(it).orElseThrow(), "")));
+    Map<String, List<String>> general = new TreeMap<>(options);
+    general.keySet().removeAll(own.keySet());
+    return with(
+        general,
+        names.stream()
+            .distinct()
+            .filter(_ -> !own.isEmpty())
+            .collect(Collectors.toMap(it -> it, _ -> own)));
+  }
+
+  RunRecord with(Map<String, List<String>> general, Map<String, Map<String, List<String>>> own) {
+    return new RunRecord(format, path, general, flags, strictChecks, own, otherFiles);
+  }
+
+  RunRecord withOtherFiles(List<RunRecord> others) {
+    return new RunRecord(format, path, options, flags, strictChecks, functions, others);
+  }
+
+  private RunRecord withFlags(List<String> others) {
+    return new RunRecord(format, path, options, others, strictChecks, functions, otherFiles);
+  }
+
+  RunRecord orFlagsOf(RunRecord earlier) {
+    return flags.isEmpty() ? withFlags(earlier.flags) : this;
+  }
+
+  /** The command for its path, and then those for other source files. */
+  public List<RunRecord> commands() {
+    return Stream.concat(Stream.of(withOtherFiles(List.of())), otherFiles.stream()).toList();
+  }
+
+  /** The options of the whole folder, which also apply to a file that has no command yet. */
+  RunRecord forOtherFile() {
+    Map<String, List<String>> shared = new TreeMap<>(options);
+    shared
+        .keySet()
+        .removeIf(
+            name ->
+                Options.named(name)
+                    .filter(it -> it.isAllowedAt(Option.Level.FILE) && !OF_SUITES.contains(it))
+                    .isPresent());
+    return with(shared, Map.of());
+  }
+
+  /** Whether it names the functions or classes that are tested. */
+  boolean isFiltered() {
+    return options.containsKey(Options.FUNCTION.name())
+        || options.containsKey(Options.CLASS.name());
   }
 
   boolean hasPath(Path other, Path out) {
@@ -141,27 +224,41 @@ public record RunRecord(
 
   /** The same without what {@code --forget} names: NAME, NAME=VALUE, or NAME=KEY for a mapping. */
   RunRecord without(List<String> forgotten, Path out) {
-    if (forgotten.contains(ALL)) {
-      return new RunRecord(format, path, Map.of(), List.of(), strictChecks);
-    }
-    RunRecord kept =
-        keeping(
-            (name, text) -> {
-              String typed =
-                  Options.named(name)
-                      .map(option -> withPaths(option, text, it -> resolved(out, it)))
-                      .orElse(text);
-              return Stream.of(name, name + "=" + typed, name + "=" + key(typed))
-                  .noneMatch(forgotten::contains);
-            });
-    return new RunRecord(
-        format, path, kept.options, forgotten.contains(FLAGS) ? List.of() : flags, strictChecks);
+    BiPredicate<String, String> isKept =
+        (name, text) -> {
+          String typed =
+              Options.named(name)
+                  .map(option -> withPaths(option, text, it -> resolved(out, it)))
+                  .orElse(text);
+          return Stream.of(ALL, name, name + "=" + typed, name + "=" + key(typed))
+              .noneMatch(forgotten::contains);
+        };
+    Map<String, Map<String, List<String>>> own = new TreeMap<>(functions);
+    own.replaceAll((_, each) -> keeping(each, isKept));
+    own.values().removeIf(Map::isEmpty);
+    return with(keeping(options, isKept), own)
+        .withFlags(forgotten.contains(FLAGS) || forgotten.contains(ALL) ? List.of() : flags)
+        .withOtherFiles(otherFiles.stream().map(it -> it.without(forgotten, out)).toList());
   }
 
   /** The values that stay if a later run has those of another record. */
   RunRecord notReplacedBy(RunRecord later) {
+    return with(notReplaced(options, later.options), functions);
+  }
+
+  private static Map<String, List<String>> notReplaced(
+      Map<String, List<String>> earlier, Map<String, List<String>> later) {
     return keeping(
-        (name, text) -> later.values(name).noneMatch(other -> replaces(name, other, text)));
+        earlier,
+        (name, text) -> values(later, name).noneMatch(other -> replaces(name, other, text)));
+  }
+
+  /** The later options, and the earlier ones that they do not replace. */
+  static Map<String, List<String>> overridden(
+      Map<String, List<String>> earlier, Map<String, List<String>> later) {
+    Map<String, List<String>> all = notReplaced(earlier, later);
+    later.forEach((name, texts) -> all.merge(name, texts, RunRecord::union));
+    return all;
   }
 
   private static boolean replaces(String name, String later, String earlier) {
@@ -179,43 +276,24 @@ public record RunRecord(
   }
 
   /** Each criterion of a requirement is a value of its own. */
-  private Stream<String> values(String name) {
+  private static Stream<String> values(Map<String, List<String>> options, String name) {
     boolean isPairs = Options.named(name).filter(it -> it.form() == Option.Form.PAIRS).isPresent();
     return options.getOrDefault(name, List.of()).stream()
         .flatMap(it -> isPairs ? Stream.of(it.split(",", -1)) : Stream.of(it));
   }
 
-  private RunRecord keeping(BiPredicate<String, String> isKept) {
+  private static Map<String, List<String>> keeping(
+      Map<String, List<String>> options, BiPredicate<String, String> isKept) {
     Map<String, List<String>> kept = new TreeMap<>(options);
-    kept.replaceAll((name, _) -> values(name).filter(it -> isKept.test(name, it)).toList());
+    kept.replaceAll(
+        (name, _) -> values(options, name).filter(it -> isKept.test(name, it)).toList());
     kept.values().removeIf(List::isEmpty);
-    return new RunRecord(format, path, kept, flags, strictChecks);
+    return kept;
   }
 
   static String argument(Setting setting) {
     return Shell.word(
         setting.option().flag() + (setting.text().equals("true") ? "" : "=" + setting.text()));
-  }
-
-  /** What is stored after a later run. A run of some files must not make checks skip the others. */
-  RunRecord followedBy(RunRecord later, Path out) {
-    boolean isWithin =
-        ProjectFiles.real(out)
-            .resolve(later.path)
-            .normalize()
-            .startsWith(ProjectFiles.real(out).resolve(path).normalize());
-    if (isWithin && !later.path.equals(path) && !later.path.endsWith(".json")) {
-      return this;
-    }
-    Map<String, List<String>> all = new TreeMap<>(notReplacedBy(later).options);
-    later.options.forEach((name, texts) -> all.merge(name, texts, RunRecord::union));
-    if (isWithin) {
-      all.computeIfPresent(
-          Options.INCLUDE.name(),
-          (name, now) -> options.containsKey(name) ? union(options.get(name), now) : null);
-    }
-    return new RunRecord(
-        format, later.path, all, later.flags.isEmpty() ? flags : later.flags, strictChecks);
   }
 
   private static List<String> union(List<String> first, List<String> second) {
@@ -241,6 +319,14 @@ public record RunRecord(
             .relativize(ProjectFiles.real(out).resolve(path).normalize())
             .toString();
     return text.isEmpty() ? "." : text;
+  }
+
+  /** By function, the options that were given together with its name. */
+  Map<String, Settings> settingsByFunction(Path out) {
+    Map<String, Settings> all = new TreeMap<>();
+    functions.forEach(
+        (name, own) -> all.put(name, with(own, Map.of()).settings(out, RunRecord::isOfFunction)));
+    return all;
   }
 
   Settings settings(Path out, Predicate<Setting> allowed) {

@@ -3,6 +3,7 @@ package org.farkas.app.committed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ public record StoredOptions(Path out, RunRecord kept) {
    *
    * @throws DiagnosticException if their file is damaged
    */
-  public static Optional<StoredOptions> of(Settings settings) {
+  public static Optional<StoredOptions> of(Settings settings, Path path) {
     CommittedFolder folder = new CommittedFolder(settings.get(Options.OUT));
     List<String> forgotten = settings.all(Options.FORGET);
     Optional<RunRecord> stored =
@@ -42,7 +43,11 @@ public record StoredOptions(Path out, RunRecord kept) {
             ? Optional.of(folder.command())
             : Optional.empty();
     forgotten.forEach(it -> RunRecord.requireKnown(it, stored, folder.out()));
-    return stored.map(it -> new StoredOptions(folder.out(), it.without(forgotten, folder.out())));
+    return stored.map(
+        it ->
+            new StoredOptions(
+                folder.out(),
+                StoredScope.of(it.without(forgotten, folder.out()), path, folder.out())));
   }
 
   /**
@@ -60,6 +65,11 @@ public record StoredOptions(Path out, RunRecord kept) {
                     && !(isOtherFile && OF_BUILD.contains(it.option())))
         .followedBy(given)
         .overriddenBy(new Settings(List.of(new Setting(Options.OUT, out.toString()))));
+  }
+
+  /** By function, the options that earlier runs were given together with its name. */
+  public Map<String, Settings> byFunction() {
+    return kept.settingsByFunction(out);
   }
 
   /**
@@ -117,6 +127,22 @@ public record StoredOptions(Path out, RunRecord kept) {
           Printable.line(
               "using the options stored in %s: %s".formatted(out, String.join(" ", arguments))));
     }
+    List<String> named = run.given().all(Options.FUNCTION);
+    byFunction()
+        .forEach(
+            (function, own) -> {
+              List<String> words =
+                  own.overriddenBy(given).entries().stream()
+                      .filter(it -> !given.entries().contains(it))
+                      .map(RunRecord::argument)
+                      .toList();
+              if (!words.isEmpty() && (named.isEmpty() || named.contains(function))) {
+                notes.accept(
+                    Printable.line(
+                        "using the options stored in %s for %s: %s"
+                            .formatted(out, function, String.join(" ", words))));
+              }
+            });
     List<Setting> remaining = run.top().overriddenBy(applied).entries();
     run.top().entries().stream()
         .filter(it -> !remaining.contains(it))

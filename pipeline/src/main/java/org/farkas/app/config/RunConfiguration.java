@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -18,7 +19,6 @@ import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
 import org.farkas.job.project.Cluster;
-import org.farkas.job.project.Justification;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SuitePolicy;
 import org.jspecify.annotations.NullMarked;
@@ -28,9 +28,20 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param given the command line, which overrides everything in the file
  * @param top the top level of the file, without the options of other languages
+ * @param stored by function, the options that override its section in the file
  */
 @NullMarked
-public record RunConfiguration(Settings given, Settings top, Optional<ConfigurationFile> file) {
+public record RunConfiguration(
+    Settings given, Settings top, Optional<ConfigurationFile> file, Map<String, Settings> stored) {
+  public RunConfiguration(Settings given, Settings top, Optional<ConfigurationFile> file) {
+    this(given, top, file, Map.of());
+  }
+
+  /** The same with the options that the output folder stores for some functions. */
+  public RunConfiguration withStored(Map<String, Settings> byFunction) {
+    return new RunConfiguration(given, top, file, byFunction);
+  }
+
   /** Refuses given options of another language. The file may have them: projects can be mixed. */
   public static RunConfiguration of(
       Option.Language language, Settings given, Optional<ConfigurationFile> file) {
@@ -104,7 +115,8 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
 
   /** The same as if the top level of the file did not have these options. */
   public RunConfiguration ignoring(Collection<Option<?>> options) {
-    return new RunConfiguration(given, top.filter(each -> !options.contains(each.option())), file);
+    return new RunConfiguration(
+        given, top.filter(each -> !options.contains(each.option())), file, stored);
   }
 
   /**
@@ -113,55 +125,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
    * @param criterion the names of the criteria, with the required ones
    */
   public ProjectOptions projectOptions(String criterion, Optional<Supplier<Cluster>> cluster) {
-    return options(
-        criterion, Runtime.getRuntime().availableProcessors(), justifications(), cluster);
-  }
 
-  /**
-   * The same for a run of named functions or classes. They take turns unless {@code --jobs} is
-   * given, and justifications count only towards a requirement.
-   */
-  public ProjectOptions unitOptions(String criterion) {
-    for (Option<?> option : List.of(Options.SPARK, Options.SPARK_CONF)) {
-      if (given.has(option)) {
-        throw Values.bad(
-            option + " is for project runs, whose files are its tasks",
-            "name a folder, without --function, --all or --class");
-      }
-    }
-    for (Option<?> option :
-        List.of(
-            Options.ACCEPT_ONLY,
-            Options.PRUNE,
-            Options.POLISH,
-            Options.FORGET,
-            Options.ONLY_CHECK)) {
-      if (given.has(option)) {
-        throw Values.bad(
-            (option.equals(Options.ONLY_CHECK) ? "farkas check" : option.flag())
-                + " is for the suites of a project",
-            "name a folder, without --function, --all or --class");
-      }
-    }
-    if (given.get(Options.EXISTING)) {
-      throw Values.bad(
-          "existing tests are measured for a project, not for single functions or classes",
-          "name the project's folder, and choose files with --include");
-    }
-    boolean required = settings().has(Options.REQUIRE);
-    return ignoring(List.of(Options.EXISTING))
-        .options(criterion, 1, required ? justifications() : List.of(), Optional.empty());
-  }
-
-  private List<Justification> justifications() {
-    return file.map(ConfigurationFile::justifications).orElse(List.of());
-  }
-
-  private ProjectOptions options(
-      String criterion,
-      int defaultJobs,
-      List<Justification> justifications,
-      Optional<Supplier<Cluster>> cluster) {
     return settings()
         .convert(
             all ->
@@ -172,12 +136,12 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
                         .map(OptionalLong::of)
                         .orElse(OptionalLong.empty()),
                     all.find(Options.TOTAL_BUDGET).orElse(0L),
-                    RunOptions.jobs(all, defaultJobs),
+                    RunOptions.jobs(all, Runtime.getRuntime().availableProcessors()),
                     all.get(Options.DETERMINISTIC),
                     SuitePolicy.of(all),
                     all.get(Options.FORCE) && !all.get(Options.ONLY_CHECK),
                     RunOptions.requirements(all),
-                    justifications,
+                    file.map(ConfigurationFile::justifications).orElse(List.of()),
                     cluster,
                     ExistingOptions.of(all)));
   }

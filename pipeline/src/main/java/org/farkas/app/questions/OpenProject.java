@@ -201,7 +201,7 @@ public final class OpenProject {
   FileResults run(
       OutputCopy copy, Path file, String criterion, Map<Option<?>, String> more, Jobs jobs) {
     CommittedFolder committed = new CommittedFolder(copy.path());
-    Settings stored = committed.exists() ? committed.settings() : Settings.NONE;
+    Settings stored = committed.exists() ? committed.settingsOfAllCode(root) : Settings.NONE;
     Settings known = configured.overriddenBy(stored);
     Map<Option<?>, String> values = new LinkedHashMap<>(more);
     values.put(Options.OUT, copy.path().toString());

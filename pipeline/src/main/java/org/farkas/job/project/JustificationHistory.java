@@ -30,10 +30,6 @@ public final class JustificationHistory {
     this.before = before;
   }
 
-  static JustificationHistory empty() {
-    return new JustificationHistory(Map.of());
-  }
-
   static JustificationHistory in(Path out) {
     return new JustificationHistory(
         RecordJson.read(out.resolve(FILE_NAME), Stored.class).map(Stored::hashes).orElse(Map.of()));
@@ -70,9 +66,16 @@ public final class JustificationHistory {
   }
 
   /** The entries of files that this run has left out are kept. */
-  void store(OutputFolder out) {
+  void store(OutputFolder out, boolean filtered) {
     Map<String, Map<String, String>> all = new HashMap<>(before);
-    all.putAll(now);
+    now.forEach(
+        (origin, entries) -> {
+          // A run of some functions has not seen the justifications of the others.
+          Map<String, String> kept =
+              new HashMap<>(filtered ? before.getOrDefault(origin, Map.of()) : Map.of());
+          kept.putAll(entries);
+          all.put(origin, kept);
+        });
     all.values().removeIf(Map::isEmpty);
     if (!all.equals(before)) {
       out.store(OutputFile.text(FILE_NAME, RecordJson.write(new Stored(all)), false));

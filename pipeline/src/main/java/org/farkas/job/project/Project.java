@@ -21,16 +21,9 @@ import org.jspecify.annotations.NullMarked;
 /** A code base as its language presents it to {@link ProjectJob}. */
 @NullMarked
 public interface Project {
-  /** What the sources are, and so how the output is laid out. */
-  enum Layout {
-    /** All files or classes in scope, with one summary and {@code project.json}. */
-    MODULES,
-    /** The functions or classes that the user names, each with its own summary. */
-    UNITS
-  }
-
-  default Layout layout() {
-    return Layout.MODULES;
+  /** Whether the run tests only some functions of its modules. */
+  default boolean isFiltered() {
+    return false;
   }
 
   /** The folder from which the reports of its modules name source files. */
@@ -124,9 +117,9 @@ public interface Project {
     return message;
   }
 
-  /** A source file, class or function, which gets one suite. */
+  /** A source file or class, which gets one suite. */
   interface Source {
-    /** Its path from the project's root, or the name of a unit. */
+    /** Its path from the project's root, or the name of a class. */
     String file();
 
     /** Its share of a total budget, in any unit. */

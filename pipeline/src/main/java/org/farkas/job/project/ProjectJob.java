@@ -97,10 +97,9 @@ public final class ProjectJob {
     failures.sort(Comparator.comparing(ProjectReport.Failure::file));
     List<Untested> untested = untested(done);
     JustifiedCode code = new JustifiedCode(project.root(), modules, untested);
-    JustificationHistory history =
-        isComplete() ? JustificationHistory.in(options.out()) : JustificationHistory.empty();
+    JustificationHistory history = JustificationHistory.in(options.out());
     ProjectScope scope = new ProjectScope(modules, untested, justifications(code), code, history);
-    if (isComplete() && !whole.cancelled()) {
+    if (!project.isFiltered() && !whole.cancelled()) {
       for (Justification each : scope.unused()) {
         user.note(
             "%s: warning: the justification for %s matches no open target of this run"
@@ -136,12 +135,10 @@ public final class ProjectJob {
     ExitStatus status =
         done.stream().map(Project.Done::status).reduce(causes.status(), ExitStatus::and);
     try {
-      if (isComplete()) {
-        OutputFolder out = new OutputFolder(options.out(), "", true);
-        out.store(OutputFile.text(ProjectJson.FILE_NAME, ProjectJson.write(report), true));
-        if (!options.policy().checks()) {
-          history.store(out);
-        }
+      OutputFolder out = new OutputFolder(options.out(), "", true);
+      out.store(OutputFile.text(ProjectJson.FILE_NAME, ProjectJson.write(report), true));
+      if (!options.policy().checks()) {
+        history.store(out, project.isFiltered());
       }
       status = status.and(project.finish(report));
     } catch (DiagnosticException e) {
@@ -150,17 +147,10 @@ public final class ProjectJob {
     return new Outcome(report, whole.cancelled() ? ExitStatus.INTERRUPTED : status);
   }
 
-  /** Comments are nearer to the code, so their reasons win. For units, only requirements count. */
+  /** Comments are nearer to the code, so their reasons win. */
   private List<Justification> justifications(JustifiedCode code) {
-    return isComplete() || !options.requirements().isEmpty()
-        ? Stream.concat(code.comments(user::note).stream(), options.justifications().stream())
-            .toList()
-        : List.of();
-  }
-
-  /** Whether the run tests all code in scope, and not only the units that the user names. */
-  private boolean isComplete() {
-    return project.layout() == Project.Layout.MODULES;
+    return Stream.concat(code.comments(user::note).stream(), options.justifications().stream())
+        .toList();
   }
 
   private List<Project.Done> modules() {
@@ -177,8 +167,7 @@ public final class ProjectJob {
     boolean together = project.sharesQueue() && !options.deterministic();
     // On one core, a second open module would only take memory.
     int alone = options.cores() == 1 ? 1 : Math.min(options.cores() + 1, MAX_OPEN_MODULES);
-    Semaphore slots =
-        new Semaphore(together ? MAX_QUEUED_MODULES : isComplete() ? alone : sources.size());
+    Semaphore slots = new Semaphore(together ? MAX_QUEUED_MODULES : alone);
     List<CompletableFuture<Project.Done>> running = new ArrayList<>();
     boolean compiledAny = project.hasResults();
     try (ExecutorService threads = Executors.newCachedThreadPool();
@@ -199,9 +188,7 @@ public final class ProjectJob {
             queue.close(file);
             break;
           }
-          if (isComplete()) {
-            user.status(source.file(), queue.status("reading " + source.file()));
-          }
+          user.status(source.file(), queue.status("reading " + source.file()));
           ahead.reach(running.size());
           boolean mayWait = compiledAny && source.mayWait();
           if (mayWait) {

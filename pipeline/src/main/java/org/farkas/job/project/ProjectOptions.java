@@ -105,6 +105,25 @@ public record ProjectOptions(
         : weightOfTasks;
   }
 
+  /** The same for suites of which only the tests of some functions may change. Empty means all. */
+  public ProjectOptions ofFunctions(List<String> functions) {
+    return functions.isEmpty()
+        ? this
+        : new ProjectOptions(
+            out,
+            criterion,
+            totalMillis,
+            askedMillis,
+            cores,
+            deterministic,
+            policy.limitedTo(functions),
+            false,
+            requirements,
+            justifications,
+            cluster,
+            existing);
+  }
+
   /** The same with another total budget. */
   public ProjectOptions withTotalMillis(long millis) {
     return new ProjectOptions(

@@ -58,6 +58,12 @@ public record SuitePolicy(
             false);
   }
 
+  /** The same if it may accept only the tests of some functions, and revises none. */
+  SuitePolicy limitedTo(List<String> functions) {
+    return new SuitePolicy(
+        false, accept ? functions : acceptOnly, false, false, checks, lines, ignoresInstalled);
+  }
+
   /** Whether the run searches for the targets of a line. */
   public boolean searches(int line) {
     return lines.isEmpty() || lines.contains(line);

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.PairTarget;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.model.Assumption;
 import org.farkas.report.json.ResultReader;
 import org.farkas.report.json.StoredResult;
 import org.farkas.source.EntryKind;
@@ -51,12 +52,25 @@ final class ModuleVerdictCheck {
                 .filter(each -> StoredVerdicts.bearsOut(each, item))
                 .map(each -> EntryKind.of(each.function()).unit())
                 .collect(Collectors.toSet());
-        if (item.function().filter(proved::contains).isEmpty()) {
+        if (item.function().filter(proved::contains).isEmpty() && !isLimitedTo(item, proved)) {
           check.pending.put(item, proved);
         }
       }
     }
     return check;
+  }
+
+  /** Whether a verdict says that it is only about the calls of some of these functions. */
+  private static boolean isLimitedTo(StoredResult.Item item, Set<String> functions) {
+    List<String> limits =
+        item.assumptions().stream()
+            .filter(it -> it.startsWith(Assumption.Kind.ONLY_CALLS.text()))
+            .toList();
+    return !limits.isEmpty()
+        && limits.stream()
+            .allMatch(
+                limit ->
+                    functions.stream().anyMatch(it -> Assumption.onlyCallsOf(it).statedBy(limit)));
   }
 
   Path folder() {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,9 +15,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.SourceRequest;
-import org.farkas.app.UnitEngine;
-import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.ModuleStore.Claim;
 import org.farkas.app.project.callees.LinkWrappers;
@@ -39,6 +37,7 @@ import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.DecisionModel;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.Untested;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
@@ -58,6 +57,9 @@ final class CModule implements Project.Source {
   private volatile ModuleScope scope = new ModuleScope(List.of(), Map.of(), List.of());
 
   private volatile boolean postponed;
+
+  /** The shown names of the functions in its new result. */
+  private volatile Set<String> counted = Set.of();
 
   /** Stubs that {@code --callees auto} would replace in functions with uncovered targets. */
   private volatile List<String> obstructingStubs = List.of();
@@ -104,7 +106,7 @@ final class CModule implements Project.Source {
 
   @Override
   public boolean mayWait() {
-    return project.options.writesSuites() && isNew();
+    return project.options.writesSuites() && isNew() && project.functions.isEmpty();
   }
 
   private boolean isNew() {
@@ -164,6 +166,11 @@ final class CModule implements Project.Source {
     return scope;
   }
 
+  /** The code without targets in the functions that it has tested in this run. */
+  Stream<Untested> untestedInResult() {
+    return scope.untested().stream().filter(it -> counted.contains(it.function()));
+  }
+
   ModuleOptions options() {
     return project.optionsOf.apply(layout.root().resolve(source.file()));
   }
@@ -173,9 +180,28 @@ final class CModule implements Project.Source {
     return project.mentions(source.file(), pattern);
   }
 
-  /** Opens the file, and gives its stubs the summaries of the project's code. */
-  UnitEngine summarised(SourceRequest request) {
-    return project.linked.summarised(ClangEngine.open(request), request, source.file());
+  /**
+   * Reads the file before its turn, and keeps it until {@link #release}. Empty without functions.
+   */
+  Optional<DecisionModel> readEarly() {
+    if (ahead.get() == null) {
+      project.user.status(file(), "reading " + file());
+      ahead.set(read(options()));
+    }
+    return Objects.requireNonNull(ahead.get()).opened().map(it -> it.engine().source());
+  }
+
+  /** Checks the options of the named functions, after {@link #readEarly}. */
+  void checkOptions() {
+    Read read = Objects.requireNonNull(ahead.get());
+    ModuleTask.checkNamed(read.opened().orElseThrow(), read.options(), layout);
+  }
+
+  /** Closes the file if it was read before its turn, and has not been opened since. */
+  void release() {
+    Optional.ofNullable(ahead.getAndSet(null))
+        .flatMap(Read::opened)
+        .ifPresent(LinkedFiles.Opened::close);
   }
 
   ModuleRequest request() {
@@ -234,18 +260,23 @@ final class CModule implements Project.Source {
 
   @Override
   public Runnable readAhead() {
-    if (hasChanged()) {
+    if (ahead.get() == null && hasChanged()) {
       DebugLog.log("reading %s ahead", file());
       ahead.set(read(options()));
     }
-    return () ->
-        Optional.ofNullable(ahead.getAndSet(null))
-            .flatMap(Read::opened)
-            .ifPresent(LinkedFiles.Opened::close);
+    return this::release;
   }
 
   private Read read(ModuleOptions given) {
-    ModuleOptions options = given.only(claimable());
+    // The committed suite may test any function of the file.
+    boolean onlyNamed =
+        !given.general().functions().isEmpty() && project.committed(source).isEmpty();
+    Predicate<FunctionInfo> named = given.general().source().entries().wanted();
+    ModuleOptions options =
+        given.only(
+            given.general().functions().isEmpty()
+                ? claimable()
+                : onlyNamed ? named : named.or(claimable()));
     try (var _ = Activity.READING.start()) {
       return new Read(
           options, ModuleState.hashes(List.of(file()), layout.root()), request(options).open());
@@ -254,7 +285,7 @@ final class CModule implements Project.Source {
 
   private Project.Opened compile(ModuleOptions given, String settings) {
     Read read = Optional.ofNullable(ahead.getAndSet(null)).orElseGet(() -> read(given));
-    ModuleOptions options = read.options();
+    ModuleOptions options = given.with(read.options().general().source());
     Optional<LinkedFiles.Opened> opened = read.opened();
     if (opened.isEmpty()) {
       return withoutFunctions();
@@ -373,6 +404,10 @@ final class CModule implements Project.Source {
         store.store(
             result, relinked.map(each -> claim.relinked(first, each.hashes())).orElse(claim));
     scope = claim.seen().scope();
+    counted =
+        result.report().functions().stream()
+            .map(ModuleReport.FunctionEntry::name)
+            .collect(Collectors.toSet());
     obstructingStubs =
         result.report().gaps().stream()
             .filter(gap -> gap.kind().needsJustification())

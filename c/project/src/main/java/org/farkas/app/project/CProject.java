@@ -110,6 +110,14 @@ public final class CProject implements Project, AutoCloseable {
   final List<ModuleSource> chosen;
   final List<ModuleSource> all;
   private List<CModule> modules;
+
+  /** The modules, also those that define none of the {@link #functions}. */
+  private List<CModule> inScope = List.of();
+
+  /** The values of {@code --function}; empty if all functions are tested. */
+  final List<String> functions;
+
+  private final Path path;
   private @Nullable StoredModules stored;
   private final Set<Path> sources;
 
@@ -127,6 +135,7 @@ public final class CProject implements Project, AutoCloseable {
    * Which files make the project.
    *
    * @param path a compilation database, a folder or a file
+   * @param functions as the user names them; empty for all
    */
   public record Selection(
       Path path,
@@ -134,7 +143,8 @@ public final class CProject implements Project, AutoCloseable {
       List<String> excludes,
       List<String> also,
       BuildRequest build,
-      Callees callees) {
+      Callees callees,
+      List<String> functions) {
 
     /** Whether it is a source file, and nothing remains to be chosen. */
     public boolean isOneFile() {
@@ -175,6 +185,8 @@ public final class CProject implements Project, AutoCloseable {
             user,
             whole);
     this.options = options;
+    this.functions = selection.functions();
+    this.path = selection.path();
     this.filter = inventory.filter;
     long startMillis = whole.nowMillis();
     ChosenModules choice = ChosenModules.of(selection, inventory, options, user, whole);
@@ -278,11 +290,16 @@ public final class CProject implements Project, AutoCloseable {
   public ProjectJob.Outcome run(Budget whole) {
     nameModules();
     libraryBuilds = ProjectLibraries.builds(this);
-    boolean isFirst = modules.stream().anyMatch(CModule::mayWait);
+    boolean isFirst = !functions.isEmpty() || modules.stream().anyMatch(CModule::mayWait);
     return isFirst ? WarmUp.during(() -> runModules(whole)) : runModules(whole);
   }
 
   private ProjectJob.Outcome runModules(Budget whole) {
+    inScope = modules;
+    if (!functions.isEmpty()) {
+      modules = FunctionFiles.of(this, path, functions);
+      inScope.stream().filter(it -> !modules.contains(it)).forEach(CModule::release);
+    }
     if (options.onlyMeasures()) {
       return new ProjectJob(this, options, user, whole).run();
     }
@@ -303,12 +320,13 @@ public final class CProject implements Project, AutoCloseable {
     ExitStatus header =
         options.writesSuites() ? new BuildFiles(this).writeHeaders() : ExitStatus.DECIDED;
     long startMillis = whole.nowMillis();
-    libraries = ProjectLibraries.run(this, libraryOptions, given, whole);
+    libraries = ProjectLibraries.run(this, libraryOptions, given.ofFunctions(functions), whole);
     measured =
         libraries
             .filter(
                 it ->
-                    !it.models().all().isEmpty()
+                    functions.isEmpty()
+                        && !it.models().all().isEmpty()
                         && MeasuredModules.suffices(
                             modules.getFirst().options().general().criterion()))
             .map(it -> new MeasuredModules(this, it.models()));
@@ -347,7 +365,7 @@ public final class CProject implements Project, AutoCloseable {
 
   @Override
   public List<ModuleReport.Change> orphanedTests() {
-    if (options.onlyMeasures()) {
+    if (options.onlyMeasures() || !functions.isEmpty()) {
       return List.of();
     }
     return Stream.concat(
@@ -368,6 +386,9 @@ public final class CProject implements Project, AutoCloseable {
 
   @Override
   public List<ModuleReport> otherModules(boolean lacksTime) {
+    if (!functions.isEmpty()) {
+      return List.of();
+    }
     Set<String> seen = new HashSet<>();
     modules.forEach(it -> seen.addAll(it.scope().unclaimed().keySet()));
     return measured
@@ -390,6 +411,7 @@ public final class CProject implements Project, AutoCloseable {
 
   @Override
   public void close() {
+    modules.forEach(CModule::release);
     linked.close();
   }
 
@@ -453,6 +475,11 @@ public final class CProject implements Project, AutoCloseable {
   }
 
   @Override
+  public boolean isFiltered() {
+    return !functions.isEmpty();
+  }
+
+  @Override
   public boolean sharesQueue() {
     return true;
   }
@@ -474,6 +501,15 @@ public final class CProject implements Project, AutoCloseable {
 
   @Override
   public List<Untested> untested() {
+    if (!functions.isEmpty()) {
+      return modules.stream()
+          .flatMap(
+              it ->
+                  Stream.concat(
+                      it.untestedInResult(),
+                      otherConfigurations.getOrDefault(Path.of(it.file()), List.of()).stream()))
+          .toList();
+    }
     List<Untested> untested = new ArrayList<>();
     Set<String> accounted = new HashSet<>(headerFunctions);
     Set<Path> read = new HashSet<>();
@@ -514,7 +550,7 @@ public final class CProject implements Project, AutoCloseable {
   @Override
   public Predicate<String> testsAllInstances(Set<String> failed) {
     // A single file says nothing about the other users of its headers.
-    if (tree.isEmpty()) {
+    if (tree.isEmpty() || !functions.isEmpty()) {
       return _ -> false;
     }
     Set<Path> untested = new HashSet<>(sources);
@@ -535,7 +571,7 @@ public final class CProject implements Project, AutoCloseable {
       return ExitStatus.DECIDED;
     }
     List<SuiteBuild> builds = new ArrayList<>();
-    modules.forEach(each -> builds.addAll(each.store.build()));
+    inScope.forEach(each -> builds.addAll(each.store.build()));
     builds.addAll(Objects.requireNonNull(stored).otherBuilds(filter::excludes));
     builds.addAll(ProjectLibraries.builds(this));
     boolean needed =

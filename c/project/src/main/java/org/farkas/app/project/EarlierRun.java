@@ -94,6 +94,9 @@ final class EarlierRun {
     hash.add(options.general().format().map(SuiteFormat::name).orElse(""));
     new TreeMap<>(options.settings())
         .forEach((function, settings) -> hash.add(function).add(settings));
+    if (options.general().isFiltered()) {
+      hash.add("filtered"); // such a result does not stand for the module
+    }
     options.existing().ifPresent(each -> hash.add(each.fingerprint()));
     options.library().ifPresent(each -> hash.add(each.fingerprint()));
     if (Language.of(source.file()).has(Language.Trait.GENERATED_ENTRIES)
@@ -110,6 +113,7 @@ final class EarlierRun {
     return stored.filter(
         state ->
             !options.hasSeeds()
+                && !options.general().isFiltered()
                 && !project.options.onlyMeasures()
                 && hasPassed()
                 && !state.goesOnWith(project.options.askedMillis())

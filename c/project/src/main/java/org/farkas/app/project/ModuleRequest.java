@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.project.callees.LinkWrappers;
@@ -24,11 +22,9 @@ import org.farkas.app.project.store.StoredEntries;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.ClangFlags;
-import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.frontend.clang.driver.NotModelled;
 import org.farkas.source.EntryKind;
 import org.farkas.source.cpp.Edition;
-import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -37,24 +33,6 @@ import org.jspecify.annotations.NullMarked;
 record ModuleRequest(CProject project, ModuleSource source, ModuleOptions options) {
   private static final Pattern MACRO = Pattern.compile("^-[DU](\\w+)");
   private static final Pattern HEADER_FOLDER = Pattern.compile("(?s)-(I|isystem|iquote).*");
-
-  /** The program, with the paths and flags that a user would type in the working folder. */
-  SourceRequest fromHere() {
-    Path here = ProjectFiles.real(Path.of(""));
-    UnaryOperator<Path> typed = file -> here.relativize(project.layout.root().resolve(file));
-    ReadTask program = project.linked.checked(project.linked.link(program(), options), options);
-    EntryRequest entries = options.general().source().entries();
-    return options
-        .general()
-        .source()
-        .withEntries(entries.with(entries.cpp().including(program.link().included())))
-        .withFiles(
-            program.link().included().isEmpty()
-                ? typed.apply(source.file())
-                : project.layout.root().resolve(source.file()),
-            program.linked().stream().map(typed).toList())
-        .withFlags(FlagPaths.rebased(program.flags(), project.layout.root(), here));
-  }
 
   /** Reads it with the files that it is linked with. Empty if it has no functions. */
   Optional<LinkedFiles.Opened> open() {

@@ -187,7 +187,8 @@ final class ModuleStore {
     if (project.linked.callees() == Callees.AUTO) {
       kept.add(StubFallback.FILE_NAME);
     }
-    if (!result.blocked() || committed.filter(CommittedModule::derived).isEmpty()) {
+    if (project.functions.isEmpty()
+        && (!result.blocked() || committed.filter(CommittedModule::derived).isEmpty())) {
       layout.out().retain(folder, kept);
     }
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -11,6 +12,7 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.app.campaign.TaskPlace;
 import org.farkas.app.config.ContractCheck;
 import org.farkas.app.config.SetupCheck;
+import org.farkas.app.project.kept.ChosenFunctions;
 import org.farkas.app.project.kept.JudgedSuite;
 import org.farkas.app.project.module.LibraryCredit;
 import org.farkas.app.project.module.ModuleOptions;
@@ -27,6 +29,7 @@ import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.queue.QueuedFile;
+import org.farkas.source.SourceModel;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -123,9 +126,11 @@ public record ModuleTask(
       UserInterface user) {
     ReadTask program = opened.program();
     ClangEngine engine = opened.engine();
-    ModuleOptions options =
-        given.withSource(program.request(layout.root(), given), engine.source());
-    new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
+    ModuleOptions options = optionsOf(opened, given, layout);
+    ChosenFunctions chosen =
+        ChosenFunctions.of(engine, options.general().functions(), options::scopeOf, functions);
+    new ContractCheck(engine.source(), options.general(), options.sections())
+        .check(chosen.searched());
     engine.projectNotes().forEach(user::note);
     List<String> others =
         options.existing().stream()
@@ -141,7 +146,7 @@ public record ModuleTask(
               + Suggestions.listing(others));
     }
     SetupCheck.problem(
-            engine.source(), given.general().source().entries().preparations(), functions)
+            engine.source(), given.general().source().entries().preparations(), chosen.searched())
         .ifPresent(
             problem ->
                 user.note(
@@ -154,8 +159,31 @@ public record ModuleTask(
         engine,
         opened.callees(),
         options,
-        functions,
+        chosen,
         layout,
         user);
+  }
+
+  /**
+   * Checks the options of the functions that the user names.
+   *
+   * @throws DiagnosticException if they do not fit
+   */
+  static void checkNamed(LinkedFiles.Opened opened, ModuleOptions given, ProjectLayout layout) {
+    ModuleOptions options = optionsOf(opened, given, layout);
+    SourceModel source = opened.engine().source();
+    List<String> named = ChosenFunctions.named(opened.engine(), options.general().functions());
+    new ContractCheck(source, options.general(), options.sections()).check(named);
+    Optional<DiagnosticException> problem =
+        SetupCheck.problem(source, given.general().source().entries().preparations(), named);
+    if (problem.isPresent()) {
+      throw problem.get();
+    }
+  }
+
+  private static ModuleOptions optionsOf(
+      LinkedFiles.Opened opened, ModuleOptions given, ProjectLayout layout) {
+    return given.withSource(
+        opened.program().request(layout.root(), given), opened.engine().source());
   }
 }

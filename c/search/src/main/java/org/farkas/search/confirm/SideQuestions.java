@@ -84,6 +84,7 @@ public final class SideQuestions {
           APPROXIMATION,
           STUB_OUTPUT,
           ACCEPTED,
+          ONLY_CALLS,
           ADDRESS ->
           true;
     };

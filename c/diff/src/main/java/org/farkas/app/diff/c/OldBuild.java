@@ -50,7 +50,7 @@ record OldBuild(DiffJob job, CProject.Selection given) {
 
   private CProject.Selection with(Path path, List<String> excludes) {
     return new CProject.Selection(
-        path, given.includes(), excludes, given.also(), given.build(), given.callees());
+        path, given.includes(), excludes, given.also(), given.build(), given.callees(), List.of());
   }
 
   private void relocate(Path database) {

@@ -47,7 +47,7 @@ final class Declarations {
   Declarations(ModuleCode code, SuiteRecord before) {
     this.source = code.engine().source();
     List<FunctionInfo> callable =
-        code.functions().stream()
+        code.functions().all().stream()
             .flatMap(it -> source.function(it).stream())
             .filter(FunctionInfo::callable)
             .toList();

@@ -28,6 +28,8 @@ import org.farkas.search.Candidate;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.trace.ExistingCoverage;
+import org.farkas.trace.Observations;
+import org.farkas.trace.TraceReader;
 import org.jspecify.annotations.NullMarked;
 
 /** What a run keeps, replaces and removes of the committed suite of a module, if there is one. */
@@ -82,6 +84,13 @@ public final class KeptSuite {
                             : "it cannot be written for another framework")));
     review.problems.forEach(this::decide);
     this.rewrites = whole && changes.isEmpty();
+    if (rewrites && review.text().tests().stream().anyMatch(this::isLeftOut)) {
+      throw DiagnosticException.user(
+          "bad-option",
+          "the suite of %s must be written anew, but it also tests other functions"
+              .formatted(code.source().file()),
+          "repeat the command without --function, or use another --out");
+    }
     if (rewrites && team.hasText() && !options.force()) {
       throw DiagnosticException.user(
           "output-edited",
@@ -101,7 +110,7 @@ public final class KeptSuite {
                     && (!review.problems.containsKey(it) || team.recoded().contains(it))
                     && review.hasRun);
     runs.keySet().stream()
-        .filter(it -> polishes() && !team.tests().contains(it))
+        .filter(it -> polishes() && !team.tests().contains(it) && !isLeftOut(it))
         .forEach(polished::add);
     removed.addAll(polished);
     runs.entrySet().stream()
@@ -112,6 +121,11 @@ public final class KeptSuite {
   /** Whether its unedited tests only count as results of a search, which new tests replace. */
   public boolean polishes() {
     return options.policy().polish() && changes.isEmpty() && isWritten();
+  }
+
+  /** Whether Farkas wrote a test for another function than those that the user names. */
+  private boolean isLeftOut(String test) {
+    return review.isRecorded(test) && review.code.functions().leavesOut(review.functionOf(test));
   }
 
   private boolean needsRewriting() {
@@ -128,6 +142,7 @@ public final class KeptSuite {
     boolean edited =
         !options.force() && (known ? review.team.tests().contains(test) : review.team.hasText());
     if (!edited
+        && !isLeftOut(test)
         && options.policy().accepts(change, test, review.declarations.called(change.function()))) {
       accepted.add(change);
       removed.add(test);
@@ -165,9 +180,32 @@ public final class KeptSuite {
     return accepted;
   }
 
-  /** The tests that count by their text. */
+  /** The tests that count by their text, and those of the functions that the run leaves out. */
   public List<ExistingCoverage.Test> measured() {
-    return rewrites ? List.of() : review.measured;
+    if (rewrites) {
+      return List.of();
+    }
+    List<ExistingCoverage.Test> tests = new ArrayList<>(review.measured);
+    TraceReader reader = new TraceReader(review.code.engine().source());
+    runs.forEach(
+        (test, run) -> {
+          if (isLeftOut(test) && review.backed.contains(test)) {
+            tests.add(
+                new ExistingCoverage.Test(
+                    test, reader.read(run.usable()), ExistingCoverage.Origin.SUITE));
+          }
+        });
+    if (!review.code.functions().named().isEmpty()) {
+      tests.removeIf(it -> !reachesChosenCode(it));
+    }
+    return tests;
+  }
+
+  private boolean reachesChosenCode(ExistingCoverage.Test test) {
+    Observations seen =
+        new ExistingCoverage(List.of(test))
+            .in(review.code.engine().source(), Set.copyOf(review.code.functions().counted()));
+    return !seen.rows().isEmpty() || !seen.selections().isEmpty();
   }
 
   /** The runs of the generated tests of a function. */

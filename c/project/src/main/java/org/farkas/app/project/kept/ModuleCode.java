@@ -23,8 +23,7 @@ public interface ModuleCode {
   /** Its names, its file and its flags. */
   ModuleSource source();
 
-  /** The functions whose targets count, in source order. */
-  List<String> functions();
+  ChosenFunctions functions();
 
   /** The options of a function; those of the file for an empty name. */
   GenerateOptions options(String function);

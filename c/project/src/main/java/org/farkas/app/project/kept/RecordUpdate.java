@@ -73,8 +73,14 @@ public final class RecordUpdate {
   }
 
   private SuiteRecord record(Ledger ledger, Function<String, List<ProofHint>> proofs) {
-    review.declarations.functions.forEach(it -> sections.put(it.name(), Section.of(it)));
-    changed.addAll(review.code.functions());
+    ChosenFunctions functions = review.code.functions();
+    review.declarations.functions.stream()
+        .filter(
+            it ->
+                functions.counted().contains(it.name())
+                    || update.kept.section(it.name()).findAny().isPresent())
+        .forEach(it -> sections.put(it.name(), Section.of(it)));
+    changed.addAll(functions.searched());
     if (update.kept.committed.filter(it -> !it.derived()).isPresent()) {
       changed.retainAll(sections.keySet());
       review.record.sections().forEach(it -> changed.remove(it.function().name()));
@@ -86,6 +92,7 @@ public final class RecordUpdate {
           changed.add(update.run(test).inputs().kind().unit());
           test.reasons().forEach(it -> changed.add(it.function()));
         });
+    review.record.sections().forEach(this::keepIfLeftOut);
     addOtherInputs();
     addHints(ledger, proofs);
     addConstants();
@@ -104,7 +111,23 @@ public final class RecordUpdate {
             review.declarations.typesIn(text),
             (update.kept.rewrites ? Ownership.NONE : review.team).generatedIn(text),
             List.copyOf(sections.values()))
-        .ordered(review.record, review.code.functions());
+        .ordered(review.record, functions.all());
+  }
+
+  /** A function that the run leaves out keeps its proofs, and the inputs of its faults. */
+  private void keepIfLeftOut(Section old) {
+    String function = old.function().name();
+    ChosenFunctions functions = review.code.functions();
+    if (!functions.leavesOut(function)) {
+      return;
+    }
+    changed.remove(function);
+    Section section = sections.computeIfAbsent(function, _ -> Section.of(old.function()));
+    for (Fact kind : old.facts().keySet()) {
+      if (kind != Fact.OPEN || !functions.counted().contains(function)) {
+        old.all(kind).forEach(it -> section.add(kind, it));
+      }
+    }
   }
 
   private void keepTests(Section old) {
@@ -187,8 +210,12 @@ public final class RecordUpdate {
     DecisionConstants constants = new DecisionConstants(review.code);
     sections.forEach(
         (function, section) -> {
-          if (changed.contains(function)
-              || update.kept.section(function).anyMatch(it -> !it.all(Fact.CONSTANT).isEmpty())) {
+          if (!review.code.functions().leavesOut(function)
+              && (changed.contains(function)
+                  || update
+                      .kept
+                      .section(function)
+                      .anyMatch(it -> !it.all(Fact.CONSTANT).isEmpty()))) {
             constants.addTo(section);
           }
         });
@@ -201,9 +228,10 @@ public final class RecordUpdate {
         .filter(it -> text.tests().contains(it.name()))
         .forEach(it -> open.removeAll(ledger.satisfiedBy(ledger.observations(it.test()))));
     Predicate<Target> proved = it -> ledger.verdict(it) instanceof Verdict.Infeasible;
-    for (String function : review.code.functions()) {
+    for (String function : review.code.functions().counted()) {
       Set<Target> before =
           changed.contains(function)
+                  || review.code.functions().leavesOut(function)
                   || !update.kept.removed.isEmpty()
                   || !review.team.deleted().isEmpty()
               ? open

@@ -89,6 +89,10 @@ final class SuiteReview {
     return functions.getOrDefault(test, code.source().file().toString());
   }
 
+  boolean isRecorded(String test) {
+    return functions.containsKey(test);
+  }
+
   SuiteText text() {
     return draft.map(Draft::text).orElse(SuiteText.EMPTY);
   }

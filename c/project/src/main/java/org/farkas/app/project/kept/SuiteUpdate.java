@@ -278,7 +278,7 @@ public final class SuiteUpdate {
     if (kept.polishes()) {
       return places;
     }
-    List<String> functions = review.code.functions();
+    List<String> functions = review.code.functions().all();
     added.forEach(
         (name, test) -> {
           String unit = run(test).inputs().kind().unit();

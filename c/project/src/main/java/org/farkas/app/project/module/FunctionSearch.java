@@ -93,6 +93,9 @@ final class FunctionSearch implements SearchPasses.Unit {
   /** Whether a pass has had time left to look for faults. */
   private boolean explored;
 
+  /** Only the effort and the counts of its passes in this run. */
+  private StrategyResult figures = StrategyResult.NONE;
+
   private volatile FunctionResult result = FunctionResult.NONE;
   private volatile List<Target> undecided;
   private volatile boolean searched;
@@ -136,6 +139,10 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   FunctionResult result() {
     return result;
+  }
+
+  StrategyResult figures() {
+    return figures;
   }
 
   List<Target> scopeTargets() {
@@ -260,10 +267,14 @@ final class FunctionSearch implements SearchPasses.Unit {
         : OptionalLong.empty();
   }
 
-  /** Another strategy than the default gets no help, so that its results are its own. */
+  /**
+   * Another strategy than the default gets no help, so that its results are its own. A function
+   * that the user has chosen needs none, because its one pass starts at once.
+   */
   @Override
   public void sweep(Budget budget) {
-    if (takesLatePasses() && !policy.checks()) {
+    boolean startsAtOnce = options.isFiltered() && fixedMillis().isPresent();
+    if (takesLatePasses() && !policy.checks() && !startsAtOnce) {
       module.status(time, name);
       Strategy cheap = Strategies.sweep(module.isLarge());
       guarded(() -> pass(scope.only(wantedTargets()), cheap, budget, 1, PassMerge.Kind.SWEEP));
@@ -514,6 +525,7 @@ final class FunctionSearch implements SearchPasses.Unit {
             .search(
                 task, () -> kind == PassMerge.Kind.EXTRA ? Long.MAX_VALUE : time.spareMillis() / 4)
             .result();
+    figures = figures.withFiguresOf(found);
     found.mismatches().stream()
         .limit(1)
         .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
@@ -588,7 +600,8 @@ final class FunctionSearch implements SearchPasses.Unit {
       if (e.diagnostic().category() == Category.RESOURCES || time.whole().cancelled()) {
         throw e;
       }
-      if (e.diagnostic().category() != Category.UNSUPPORTED) {
+      if (e.diagnostic().category() != Category.UNSUPPORTED
+          || module.chosen.named().contains(name)) {
         status = module.user.failed(name, e);
       }
       if (e.diagnostic().code().equals(Contradiction.CODE)) {

@@ -63,11 +63,12 @@ public record ModuleOptions(
   public GenerateOptions of(String function) {
     GenerateOptions own = sections.of(function, general);
     return own.with(Scope.FUNCTION, general.criterion(), own.strategy())
-        .withSource(general.source());
+        .withSource(general.source())
+        .withFunctions(general.functions());
   }
 
   /** Whose targets the search of a function aims at. */
-  Scope scopeOf(String function) {
+  public Scope scopeOf(String function) {
     return sections.of(function, general).scope();
   }
 

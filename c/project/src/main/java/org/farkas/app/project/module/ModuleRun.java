@@ -29,6 +29,7 @@ import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.PeakMemory;
 import org.farkas.job.UnitJob;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.ProjectOptions;
@@ -39,6 +40,7 @@ import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.Remark;
+import org.farkas.report.Report;
 import org.farkas.report.json.ResultJson;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
@@ -71,6 +73,7 @@ public final class ModuleRun {
   private final Optional<JudgedSuite> judged;
   private final boolean tentative;
 
+  private final long startNanos = System.nanoTime();
   private Optional<UnitJob.Suite> delivered = Optional.empty();
 
   /**
@@ -126,7 +129,7 @@ public final class ModuleRun {
       return;
     }
     for (String name :
-        module.functions.stream()
+        module.chosen.searched().stream()
             .filter(each -> module.isCallable(each) || module.engine.hasAnyState(each))
             .filter(module::hasWork)
             .filter(this::isAskedFor)
@@ -372,7 +375,14 @@ public final class ModuleRun {
                     this::replace,
                     () -> !time.isLate() && module.suite().isWritten(),
                     time.whole()),
-                UnaryOperator.identity()));
+                this::measured));
+  }
+
+  /** Only a detailed result has times, because they differ from run to run. */
+  private Report.Effort measured(Report.Effort effort) {
+    return module.options.general().isFiltered()
+        ? effort.measured((System.nanoTime() - startNanos) / 1_000_000, PeakMemory.bytes())
+        : effort;
   }
 
   private Set<InputVector> inputsInSuite(UnitJob.Suite suite) {
@@ -438,6 +448,9 @@ public final class ModuleRun {
                       .map(it -> it.proofsToCommit(infeasible))
                       .orElse(List.of())));
       update.get().notes().forEach(module.user::note);
+    }
+    if (module.options.general().isFiltered()) {
+      DetailedReport.show(module, suite.report(), files);
     }
     List<ModuleReport.Change> changes = new ArrayList<>(module.suite().changes());
     if (options.policy().checks()

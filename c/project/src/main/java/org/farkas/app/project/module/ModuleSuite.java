@@ -65,7 +65,10 @@ final class ModuleSuite implements UnitOutcome {
     this.replace = replace;
     this.mayTryAgain = mayTryAgain;
     this.result = result;
-    this.found = SearchResults.of(result);
+    this.found =
+        module.options.general().isFiltered()
+            ? SearchResults.ranked(result, Set.of(), Optional.empty(), verdicts::rank)
+            : SearchResults.of(result);
     Ledger ledger = verdicts.ledger(result.candidates());
     this.unit =
         new Subject.Unit(
@@ -179,7 +182,8 @@ final class ModuleSuite implements UnitOutcome {
 
   @Override
   public Report.Header header() {
-    GenerateOptions options = module.options.general();
+    Optional<String> only = module.chosen.only();
+    GenerateOptions options = module.options(only.orElse(""));
     return new Report.Header(
         Version.text(),
         module.engine.source().language().label(),
@@ -189,11 +193,11 @@ final class ModuleSuite implements UnitOutcome {
         options.criterion().name(),
         options.strategy().name(),
         options.work().seed(),
-        Optional.empty(),
-        1,
-        0,
+        only.flatMap(_ -> options.precondition()),
+        only.map(options.source().entries().calls()::asked).orElse(1),
+        only.map(module.engine::volatileReads).orElse(0),
         module.engine.missingProtection(),
-        Optional.empty(),
+        module.engine.source().dataModel().ofTarget().filter(_ -> options.isFiltered()),
         module.engine.source().shownNames(module.functions));
   }
 }

@@ -73,6 +73,19 @@ final class ModuleVerdicts {
         : Optional.empty();
   }
 
+  /** The proof of a callee's target for all named functions that reach it, if there is one. */
+  private Optional<Verdict.Infeasible> fromNamed(Target target) {
+    List<String> callers =
+        module.chosen.named().stream()
+            .filter(it -> module.scopeOf(it).contains(target.function()))
+            .toList();
+    return module.chosen.leavesOut(target.function())
+            && callers.stream().allMatch(each -> proof(each, target).isPresent())
+        ? Optional.of(
+            joined(callers, target, callers.stream().map(Assumption::onlyCallsOf).toList()))
+        : Optional.empty();
+  }
+
   /** The instances of a template that the module tests, if proofs for them are possible. */
   private List<String> instances(String template) {
     return module.helpers.instances(template).stream()
@@ -147,6 +160,7 @@ final class ModuleVerdicts {
       if (!ledger.covered(target)) {
         proof(target.function(), target)
             .or(() -> fromCallers(target))
+            .or(() -> fromNamed(target))
             .ifPresentOrElse(
                 proof -> ledger.markInfeasible(target, proof.certificate(), proof.assumptions()),
                 () -> {
@@ -178,7 +192,8 @@ final class ModuleVerdicts {
     return Stream.of(
             Stream.of(target.function()),
             instances(target.function()).stream(),
-            module.helpers.callers(target.function()).stream())
+            module.helpers.callers(target.function()).stream(),
+            module.chosen.named().stream())
         .flatMap(each -> each)
         .flatMap(function -> verdict(function, target).stream())
         .filter(Verdict.Open.class::isInstance)
@@ -244,7 +259,8 @@ final class ModuleVerdicts {
                   each ->
                       preconditions.add(
                           new RequiredPrecondition(
-                              function + ": " + each.subject(),
+                              (module.chosen.only().isPresent() ? "" : function + ": ")
+                                  + each.subject(),
                               each.message(),
                               each.where(),
                               each.kind())));
@@ -253,7 +269,12 @@ final class ModuleVerdicts {
               .certificates()
               .forEach(each -> certificates.add(each.withId(function + "/" + each.id())));
         });
-    return StrategyResult.NONE
+    StrategyResult figures =
+        searches.values().stream()
+            .filter(_ -> module.options.general().isFiltered())
+            .map(FunctionSearch::figures)
+            .reduce(StrategyResult.NONE, StrategyResult::withFiguresOf);
+    return figures
         .with(
             FunctionResult.numbered(all.stream().flatMap(each -> each.tests().stream()).toList()),
             new Causes(module.engine.program().module())

@@ -17,6 +17,7 @@ import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.project.callees.ModuleCallees;
+import org.farkas.app.project.kept.ChosenFunctions;
 import org.farkas.app.project.kept.KeptSuite;
 import org.farkas.app.project.kept.ModuleCode;
 import org.farkas.app.project.sources.ModuleSource;
@@ -72,6 +73,8 @@ public final class OpenModule implements ModuleCode {
   /** The functions whose targets count for this module, in source order. */
   final List<String> functions;
 
+  final ChosenFunctions chosen;
+
   /** How the results in a function's folder name the program. */
   final StoredPaths paths;
 
@@ -115,7 +118,7 @@ public final class OpenModule implements ModuleCode {
       ClangEngine engine,
       ModuleCallees callees,
       ModuleOptions options,
-      List<String> functions,
+      ChosenFunctions chosen,
       ProjectLayout layout,
       UserInterface user) {
     this.name = source.name();
@@ -126,7 +129,8 @@ public final class OpenModule implements ModuleCode {
     this.callees = callees;
     this.corpus = new Corpus(callees.usage::literals);
     this.options = options;
-    this.functions = List.copyOf(functions);
+    this.chosen = chosen;
+    this.functions = chosen.counted();
     this.layout = layout;
     this.user = user;
 
@@ -214,7 +218,7 @@ public final class OpenModule implements ModuleCode {
     }
     if (reviewed.exists()) {
       Ledger all = targets();
-      functions.stream()
+      chosen.searched().stream()
           .flatMap(it -> reviewed.runsOf(it).stream())
           .forEach(
               run -> {
@@ -259,8 +263,8 @@ public final class OpenModule implements ModuleCode {
   }
 
   @Override
-  public List<String> functions() {
-    return functions;
+  public ChosenFunctions functions() {
+    return chosen;
   }
 
   @Override
@@ -272,7 +276,7 @@ public final class OpenModule implements ModuleCode {
   public ModuleHeader header() {
     String file = source.file().toString();
     List<String> headers =
-        functions.stream()
+        chosen.all().stream()
             .flatMap(it -> engine.source().function(it).stream())
             .map(it -> layout.portable(it.where()).file())
             .filter(it -> !it.equals(file))
@@ -353,6 +357,7 @@ public final class OpenModule implements ModuleCode {
   /** Whether a function has targets that existing tests leave, or results of an earlier run. */
   boolean hasWork(String function) {
     return existing.isEmpty()
+        || chosen.named().contains(function)
         || (!has(Trait.SLOW_BUILDS)
             && ((options.library().isPresent() && options.existing().isEmpty())
                 || gaps.containsKey(function)))
@@ -369,6 +374,9 @@ public final class OpenModule implements ModuleCode {
   /** The functions whose targets a function is searched for, itself included. */
   Set<String> scopeOf(String function) {
     Scope scope = options.scopeOf(function);
+    if (chosen.named().contains(function)) {
+      return scope.functions(engine.source(), function, engine::callees);
+    }
     Set<String> searched = new HashSet<>(helpers.calledBy(function));
     searched.retainAll(functions);
     if (scope == Scope.FUNCTION) {
