@@ -70,20 +70,10 @@ class OneOwnerTest {
             "new Check.State(",
             List.of("TestPlanner")),
         Arguments.of(
-            "a use of the former C++ entries",
-            "import [\\w.]+\\.legacy\\.LegacyEntries",
-            "import org.farkas.certificate.legacy.LegacyEntries;",
-            List.of("CertificateReader")),
-        Arguments.of(
             "a reader of paths",
             "PathNotation(\\.|::)read",
             "PathNotation.read(path)",
             List.of("RecordedRun")),
-        Arguments.of(
-            "a test for the first edition of C++ entries",
-            "Edition\\.FIRST|firstEdition\\(",
-            "options.firstEdition()",
-            List.of("CppOptions")),
         Arguments.of(
             "the text of a C++ statement",
             "\"FARKAS_FILL\\(",

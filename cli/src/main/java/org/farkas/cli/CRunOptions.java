@@ -39,7 +39,6 @@ import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.cpp.CppOptions;
-import org.farkas.source.cpp.Edition;
 import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.entries.Preparations;
 import org.farkas.source.language.Language;
@@ -192,7 +191,7 @@ record CRunOptions(
 
   private static CppOptions cpp(Settings settings) {
     return new CppOptions(
-        Edition.CURRENT, settings.get(Options.PRIVATE_ACCESS), settings.all(Options.INSTANTIATE));
+         settings.get(Options.PRIVATE_ACCESS), settings.all(Options.INSTANTIATE));
   }
 
   /** Refuses bad options of the whole run, which would otherwise fail in every file. */

@@ -19,7 +19,6 @@ import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.cpp.EntryWriter;
 import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,12 +28,15 @@ import org.jspecify.annotations.NullMarked;
  * script does not depend on the others.
  */
 @NullMarked
-public final class FileHarness implements EntryWriter {
+public final class FileHarness  {
   /** The function that copies the members of an object; it takes any pointer. */
   public static final String KEEP = "__farkas_keep_state";
 
   /** The value of a selector that stands for all that an entry cannot build. */
   public static final int BEYOND = 201;
+
+  /** Line markers give each generated definition a file of its own, so that an error names it. */
+  public static final String MARKER = "farkas-entry/";
 
   private static final int HASH_DIGITS = 12;
 
@@ -50,6 +52,13 @@ public final class FileHarness implements EntryWriter {
 
   private final List<Script> scripts = new ArrayList<>();
   private final Map<Scripts.Routine, String> routines = new LinkedHashMap<>();
+
+  /**
+   * What a line marker names.
+   *
+   * @param call the id of the call that an error there would cost; empty for the whole entry
+   */
+  public record Place(String entry, String call) {}
 
   enum Kind {
     THUNK,
@@ -68,14 +77,14 @@ public final class FileHarness implements EntryWriter {
     this.forMutants = forMutants;
   }
 
-  @Override
-  public String prelude() {
+  /** What all its entries need. It precedes the stubs. */
+ public String prelude() {
     return Resources.text(FileHarness.class, "harness.cpp")
         + observers.map(ObserverText::templates).orElse("");
   }
 
-  @Override
-  public String write(FunctionInfo function, CppEntry entry) {
+  /** The definitions that an entry needs and that no earlier entry has needed. */
+ public String write(FunctionInfo function, CppEntry entry) {
     scripts.add(new ScriptWriter(function, entry, new ScriptFrame(this, function)).script());
     String text = pending.toString();
     pending.setLength(0);
@@ -94,8 +103,8 @@ public final class FileHarness implements EntryWriter {
     return "__farkas_unit_" + hash(function);
   }
 
-  @Override
-  public List<Place> blamedFor(Place marker) {
+  /** The places in entries that an error under a line marker is about. */
+ public List<Place> blamedFor(Place marker) {
     return List.copyOf(users.getOrDefault(marker.entry(), Set.of(marker)));
   }
 

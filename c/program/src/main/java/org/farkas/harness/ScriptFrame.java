@@ -18,7 +18,6 @@ import org.farkas.source.CType;
 import org.farkas.source.CppCall;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.cpp.CallHistory;
-import org.farkas.source.cpp.EntryWriter;
 import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -226,7 +225,7 @@ final class ScriptFrame {
   String define(FileHarness.Kind kind, String head, String body) {
     return harness.define(
         new FileHarness.Definition(kind, head, body),
-        new EntryWriter.Place(function.name(), blamed));
+        new FileHarness.Place(function.name(), blamed));
   }
 
   /** Writes something whose errors cost only one call. */

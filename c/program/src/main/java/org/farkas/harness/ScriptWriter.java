@@ -15,7 +15,6 @@ import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.cpp.EntryWriter;
 import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 
@@ -95,7 +94,7 @@ final class ScriptWriter {
   }
 
   private String unit() {
-    String marker = FileHarness.marker(EntryWriter.MARKER + function.name());
+    String marker = FileHarness.marker(FileHarness.MARKER + function.name());
     lines.add(marker + phase(MutantSwitch.UNIT));
     String call = expressions.text(entry.unit());
     List<CppEntry.View> views = entry.result();

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import org.farkas.base.ContentHash;
 import org.farkas.source.cpp.CallHistory;
-import org.farkas.source.cpp.Edition;
 import org.farkas.source.tree.Expression;
 import org.jspecify.annotations.NullMarked;
 
@@ -164,13 +163,6 @@ public record CppEntry(
         unit, result, earlier, exceptions, Set.copyOf(more), idle, procedures, effects);
   }
 
-  /**
-   * A hash of what its parameters and results mean. Results store it, so the records of a released
-   * {@link Edition} must keep their text.
-   */
-  public String planHash() {
-    return new ContentHash().add(unit.toString()).add(result.toString()).toString();
-  }
 
   /** Whether it may assign members that overlap. */
   public boolean assignsToUnion() {

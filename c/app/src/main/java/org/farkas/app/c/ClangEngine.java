@@ -95,7 +95,6 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.cpp.Edition.Feature;
 import org.farkas.source.cpp.UnhashedText;
 import org.farkas.source.marks.UnmarkedCode;
 import org.farkas.source.stubs.StubSummaries;
@@ -393,10 +392,7 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public List<Assumption> assumptions(
       String function, ShapeOptions shapes, Optional<String> precondition) {
-    UnitCode unit = run(function, shapes, precondition);
-    return request.entries().cpp().has(Feature.NARROW_ASSUMPTIONS)
-        ? VerdictAssumptions.of(unit)
-        : VerdictAssumptions.ofAllFunctions(unit);
+    return VerdictAssumptions.of(run(function, shapes, precondition));
   }
 
   @Override

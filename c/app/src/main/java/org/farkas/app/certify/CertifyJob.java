@@ -317,7 +317,7 @@ public final class CertifyJob {
   private CertifyResult.Verdict verdict(CheckedProgram engine, Stored stored, Path scratch) {
     Certificate certificate = stored.certificate();
     CertificateBasis basis = stored.basis();
-    if (ChangedSource.since(basis, stored.folder(), engine)) {
+    if (!engine.programHash(basis.flags()).equals(basis.programHash())) {
       return new CertifyResult.Refused("the source, its headers or the flags have changed");
     }
     SourceAgreement agreement = new SourceAgreement(engine, certificate, basis, stored.format());

@@ -66,12 +66,6 @@ public final class InputsFile {
 
   private InputsFile() {}
 
-  /** Whether the source and its headers are those for which a suite was made. */
-  public static boolean isCurrent(StoredSuite suite, CheckedProgram engine) {
-    String others = suite.settings().get(OTHERS_HASH);
-    return suite.sourceHash().equals(engine.sourceHash())
-        && (others == null || others.equals(engine.othersHash()));
-  }
 
   /**
    * The file for a planned suite.

@@ -42,7 +42,6 @@ import org.farkas.source.CppEntry;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
-import org.farkas.source.cpp.Edition.Feature;
 import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.marks.MarkRequest;
 import org.jspecify.annotations.NullMarked;
@@ -86,9 +85,7 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
         CheckedSources.of(
             List.of(joined.main()),
             driver,
-            entries.cpp().has(Feature.SYSTEM_LIBRARIES)
-                ? InstalledLibraries.asSystem(given, file)
-                : given,
+            InstalledLibraries.asSystem(given, file),
             scratch,
             optimistic);
     String stem = ClangFrontEnd.stem(file);

@@ -9,7 +9,6 @@ import java.util.List;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.cpp.CppOptions;
-import org.farkas.source.cpp.Edition;
 import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.marks.MarkRequest;
 import org.junit.jupiter.api.Test;
@@ -37,21 +36,21 @@ class SignatureTemplatesTest {
 
   @TempDir Path folder;
 
-  private SourceModel read(Edition edition) throws IOException {
+  private SourceModel read() throws IOException {
     return ClangFrontEnd.load(
             Files.writeString(
                 folder.resolve("unit.cpp"), TEXT + "Hook<int(Hook<void()> &, char)> one;"),
             List.of(),
             List.of(),
             MarkRequest.NONE,
-            EntryRequest.DIRECT.with(CppOptions.DEFAULT.with(edition)),
+            EntryRequest.DIRECT,
             folder)
         .source();
   }
 
   @Test
   void areBuiltIfTestsCanNameThem() throws IOException {
-    SourceModel source = read(Edition.CURRENT);
+    SourceModel source = read();
     assertThat(source.functions())
         .filteredOn(FunctionInfo::callable)
         .extracting(FunctionInfo::name)
@@ -60,8 +59,4 @@ class SignatureTemplatesTest {
         .contains("are not supported");
   }
 
-  @Test
-  void haveNoEntriesInTheSecondEdition() throws IOException {
-    assertThat(read(Edition.SECOND).function("by_value").orElseThrow().callable()).isFalse();
-  }
 }

@@ -141,9 +141,6 @@ public final class CertificateJson {
     Map<String, String> cpp = basis.cpp().settings(Path.of(basis.file()));
     if (!cpp.isEmpty()) {
       json.writeObjectFieldStart("cpp");
-      if (basis.cpp().legacy().isEmpty()) {
-        json.writeBooleanField("thunks", true);
-      }
       for (Map.Entry<String, String> each : cpp.entrySet()) {
         json.writeStringField(each.getKey(), each.getValue());
       }

@@ -29,7 +29,6 @@ import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.ExplorationTree;
-import org.farkas.certificate.legacy.LegacyEntries;
 import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.Decision;
@@ -152,14 +151,10 @@ public final class CertificateReader {
   }
 
   private static CppOptions cpp(Path file, JsonNode node) {
-    CppOptions options =
-        CppOptions.stored(
+    return CppOptions.stored(
             file,
             node.propertyStream()
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asText())));
-    return node.has("thunks") || !Language.of(file).has(Language.Trait.GENERATED_ENTRIES)
-        ? options
-        : options.with(new LegacyEntries());
   }
 
   private static Decision.Kind mark(JsonNode name) {

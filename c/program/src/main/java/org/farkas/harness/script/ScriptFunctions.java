@@ -19,7 +19,7 @@ import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.cpp.EntryWriter;
+import org.farkas.harness.FileHarness;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -65,7 +65,7 @@ public final class ScriptFunctions {
 
   private void add(Script script) {
     FunctionInfo unit = script.function();
-    BlockWriter out = new BlockWriter(new SourceSpan(EntryWriter.MARKER + unit.name(), 1, 0));
+    BlockWriter out = new BlockWriter(new SourceSpan(FileHarness.MARKER + unit.name(), 1, 0));
     List<Value.Register> parameters = new ArrayList<>(List.of(out.register(Type.POINTER)));
     List<ParameterAttribute> attributes = new ArrayList<>();
     attributes.add(

@@ -19,20 +19,19 @@ import org.jspecify.annotations.NullMarked;
  * What decides the {@link CppEntry entries} of a C++ file, besides its text. Stored tests and
  * certificates record it, because their inputs are the parameters of those entries.
  *
- * @param edition the rules by which the entries are planned
  * @param privateAccess whether tests may set private members and call private methods
  * @param instantiate further instances of templates, such as {@code Ring<int, 4>}, or their aliases
  * @param included the files of the value classes that run for real
- * @param legacy writes the entries in place of the harness, for a certificate that is older than it
  */
 @NullMarked
 public record CppOptions(
-    Edition edition,
-    boolean privateAccess,
-    List<String> instantiate,
-    List<IncludedSource> included,
-    Optional<Supplier<EntryWriter>> legacy) {
-  private static final String EDITION = "entryEdition";
+    boolean privateAccess, List<String> instantiate, List<IncludedSource> included) {
+  /** The setting that tells by which rules stored inputs select calls. */
+  public static final String FORMAT_SETTING = "entryEdition";
+
+  /** Raise it when the parameters of an entry get another meaning, and add an upgrade step. */
+  public static final String FORMAT = "3";
+
 
   private static final String PRIVATE_ACCESS = "privateAccess";
   private static final String INSTANTIATE = "instantiate";
@@ -42,8 +41,7 @@ public record CppOptions(
   private static final Pattern INSTANCE =
       Pattern.compile("[\\w:]{1,200}(<[\\w:<>,*&()\\[\\] +-]{0,800}>)?");
 
-  public static final CppOptions DEFAULT = new CppOptions(Edition.CURRENT, false, List.of());
-  public static final CppOptions FIRST_EDITION = new CppOptions(Edition.FIRST, false, List.of());
+  public static final CppOptions DEFAULT = new CppOptions(false, List.of());
 
   public CppOptions {
     instantiate = List.copyOf(instantiate);
@@ -59,55 +57,40 @@ public record CppOptions(
     }
   }
 
-  public CppOptions(Edition edition, boolean privateAccess, List<String> instantiate) {
-    this(edition, privateAccess, instantiate, List.of(), Optional.empty());
-  }
+  public CppOptions(boolean privateAccess, List<String> instantiate) {
+ this(privateAccess, instantiate, List.of());
+}
 
   /** Reads the options of a file from what {@link #settings} has returned. */
   public static CppOptions stored(Path file, Map<String, String> settings) {
     if (!Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
       return DEFAULT;
     }
-    String number = settings.getOrDefault(EDITION, Edition.FIRST.number());
-    Optional<Edition> edition =
-        Stream.of(Edition.values()).filter(each -> each.number().equals(number)).findFirst();
-    if (edition.isEmpty()) {
+    if (!FORMAT.equals(settings.get(FORMAT_SETTING))) {
       throw DiagnosticException.user(
           "result-too-new",
-          "the results for %s were made by a newer version of Farkas".formatted(file),
+          "the results for %s were made by another version of Farkas".formatted(file),
           "use the Farkas that wrote them, or generate them again");
     }
     return new CppOptions(
-        edition.get(),
         settings.containsKey(PRIVATE_ACCESS),
         settings.getOrDefault(INSTANTIATE, "").lines().toList(),
-        settings.getOrDefault(INCLUDED, "").lines().map(IncludedSource::stored).toList(),
-        Optional.empty());
+        settings.getOrDefault(INCLUDED, "").lines().map(IncludedSource::stored).toList());
   }
 
-  public CppOptions with(Edition other) {
-    return new CppOptions(other, privateAccess, instantiate, included, legacy);
-  }
 
   public CppOptions including(List<IncludedSource> files) {
-    return new CppOptions(edition, privateAccess, instantiate, files, legacy);
+    return new CppOptions(privateAccess, instantiate, files);
   }
 
-  public CppOptions with(Supplier<EntryWriter> writers) {
-    return new CppOptions(edition, privateAccess, instantiate, included, Optional.of(writers));
-  }
-
-  public boolean has(Edition.Feature feature) {
-    return edition.has(feature);
-  }
 
   /** What the stored results of a file record; nothing for C. */
   public SortedMap<String, String> settings(Path file) {
     SortedMap<String, String> settings = new TreeMap<>();
-    if (edition == Edition.FIRST || !Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
+    if ( !Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
       return settings;
     }
-    settings.put(EDITION, edition.number());
+    settings.put(FORMAT_SETTING, FORMAT);
     if (!included.isEmpty()) {
       settings.put(
           INCLUDED, included.stream().map(IncludedSource::line).collect(Collectors.joining("\n")));

@@ -9,7 +9,6 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.VolatileReads;
 import org.farkas.source.cpp.CppOptions;
-import org.farkas.source.cpp.Edition;
 import org.farkas.source.stubs.StubSummaries;
 import org.jspecify.annotations.NullMarked;
 
@@ -101,9 +100,9 @@ public record EntryRequest(
         functions);
   }
 
-  /** The C++ functions that get an entry. All are planned if an entry depends on the others. */
+  /** The C++ functions that get an entry.  */
   public Predicate<FunctionInfo> wanted() {
-    return cpp.has(Edition.Feature.INDEPENDENT_ENTRIES) ? filter.and(this::isUnit) : ALL;
+    return filter.and(this::isUnit);
   }
 
   /** A template stands for its instances. All overloads match, which does no harm. */

@@ -31,6 +31,7 @@ import org.farkas.app.project.summaries.SourceSummaries;
 import org.farkas.base.ContentHash;
 import org.farkas.base.Deadline;
 import org.farkas.base.DiagnosticException;
+import org.farkas.app.project.store.ModuleHeader;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.JoinedSource;
 import org.farkas.frontend.clang.PlainBitcode;
@@ -219,7 +220,7 @@ final class LinkedFiles implements AutoCloseable {
     boolean cpp = Language.of(Path.of(alone.file())) == Language.CPP;
     if (cpp
         && policy.callees() == Callees.VALUES
-        && alone.edition().has(Edition.Feature.VALUE_CLASSES)) {
+        && !alone.stubbed().contains(ModuleHeader.VALUE_CLASSES)) {
       return alone.with(
           values.of(alone.source(), ownFiles(alone), reason -> noteStubs(alone, reason)));
     }

@@ -12,6 +12,7 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.app.project.store.ModuleHeader;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.SystemHeaders;
 import org.farkas.source.cpp.Edition;
@@ -26,8 +27,7 @@ import org.jspecify.annotations.NullMarked;
  * @param others the files that the user links it with
  * @param link what Farkas adds to these
  * @param storedEntries the prepared entries that its stored tests run
- * @param stubbed the functions that {@code --callees auto} must not link; see {@link StubFallback}
- * @param edition the rules for its C++ entries
+ * @param stubbed the callees that stay stubs; see {@link ModuleHeader} and {@link StubFallback}
  */
 @NullMarked
 public record ReadTask(
@@ -39,8 +39,7 @@ public record ReadTask(
     List<String> others,
     LinkWrappers link,
     List<String> storedEntries,
-    List<String> stubbed,
-    Edition edition) {
+    List<String> stubbed) {
 
   /**
    * What the driver needs to make a {@link ModuleTask}.
@@ -75,13 +74,13 @@ public record ReadTask(
 
   ReadTask with(LinkWrappers other) {
     return new ReadTask(
-        root, name, suite, file, ownFlags, others, other, storedEntries, stubbed, edition);
+        root, name, suite, file, ownFlags, others, other, storedEntries, stubbed);
   }
 
   ReadTask stubbing(Set<String> more) {
     List<String> all = Stream.concat(stubbed.stream(), more.stream()).distinct().sorted().toList();
     return new ReadTask(
-        root, name, suite, file, ownFlags, others, link, storedEntries, all, edition);
+        root, name, suite, file, ownFlags, others, link, storedEntries, all);
   }
 
   List<String> flags() {
@@ -108,7 +107,7 @@ public record ReadTask(
             .entries()
             .ofModule()
             .with(asked.entries().preparations().keeping(storedEntries))
-            .with(asked.entries().cpp().with(edition).including(link.included())),
+            .with(asked.entries().cpp().including(link.included())),
         asked.wrap(),
         asked.allowUncontained());
   }

@@ -52,8 +52,7 @@ public final class VerdictAssumptions {
     return ofAllFunctions(CppAssumptions.withLiveFunctions(unit));
   }
 
-  /** The same with every function that a call through a pointer might reach. */
-  public static List<Assumption> ofAllFunctions(UnitCode unit) {
+  private static List<Assumption> ofAllFunctions(UnitCode unit) {
     List<Assumption> result = new ArrayList<>();
     result.add(AssumptionTemplate.NO_UNDEFINED_BEHAVIOUR.of());
     result.add(unit.source().dataModel().assumption());

@@ -66,8 +66,6 @@ import org.farkas.source.WeakDefinitions;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.cpp.CppDoubles;
-import org.farkas.source.cpp.Edition.Feature;
-import org.farkas.source.cpp.EntryWriter;
 import org.farkas.source.cpp.UnhashedText;
 import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.language.DataModel;
@@ -88,7 +86,7 @@ public final class CppSource {
   private static final Pattern GENERATED =
       Pattern.compile(
           "(?m)^(%s|%s|%s)([^/:]+)/?(\\d*):"
-              .formatted(EntryWriter.MARKER, StubText.MARKER, ObserverText.MARKER));
+              .formatted(FileHarness.MARKER, StubText.MARKER, ObserverText.MARKER));
 
   private final CppUnits units;
   private final DoubleSet doubles;
@@ -109,10 +107,9 @@ public final class CppSource {
   private final boolean effectiveTypes;
   private final List<BuildDependence> dependences;
 
-  private final Optional<Supplier<EntryWriter>> legacy;
 
   /** That of the last {@link #text}. */
-  private EntryWriter writer = new FileHarness(false, Optional.empty());
+  private FileHarness writer = new FileHarness(false, Optional.empty());
 
   private Scripts scriptsForMutants = Scripts.NONE;
 
@@ -131,13 +128,12 @@ public final class CppSource {
       EntryRequest entries,
       LinkedSymbols linked,
       Consumer<String> whenMarked) {
-    legacy = entries.cpp().legacy();
     CppDeclarations declarations = new CppDeclarations(unit);
     dataModel =
         flags.dataModel(
             unit.pointerBytes(),
             flags.target().map(_ -> "C++ types may be laid out differently on the target"));
-    PlainTypes types = new PlainTypes(unit, dataModel, entries.cpp());
+    PlainTypes types = new PlainTypes(unit, dataModel);
     ThrownTypes thrown = new ThrownTypes(types);
     finder = DecisionFinder.ofCpp(original, text, onRequest.kinds());
     MutantFinder mutantFinder = new MutantFinder(original, text, onRequest.mutants());
@@ -197,8 +193,8 @@ public final class CppSource {
     StubPlan plan =
         new StubPlan(
             new StubContext(
-                types, classes, text, usedFields, thrown.caught(), seen, entries.cpp(), linked),
-            entries.cpp().has(Feature.RECEIVED_CALLBACKS) ? registrations.all() : List.of());
+                types, classes, text, usedFields, thrown.caught(), seen, linked),
+            registrations.all());
     plan.declare(unit, declarations);
     ObserverPlan observers =
         new ObserverPlan(declarations, types, classes, uses, onRequest.mutants());
@@ -264,8 +260,8 @@ public final class CppSource {
   public String text() {
     Optional<ObserverText> observers =
         Optional.of(new ObserverText(refusedObservers))
-            .filter(_ -> legacy.isEmpty() && !refusedObservers.hasAll());
-    writer = legacy.map(Supplier::get).orElseGet(() -> new FileHarness(false, observers));
+            .filter(_ ->  !refusedObservers.hasAll());
+    writer = new FileHarness(false, observers);
     String entries = entries(writer);
     List<FunctionInfo> all =
         Stream.concat(units.functions().stream(), doubles.functions().stream()).toList();
@@ -300,10 +296,10 @@ public final class CppSource {
   public Scripts scripts(boolean forMutants) {
     return forMutants
         ? scriptsForMutants
-        : writer instanceof FileHarness it ? it.scripts() : Scripts.NONE;
+        : writer.scripts();
   }
 
-  private String entries(EntryWriter harness) {
+  private String entries(FileHarness harness) {
     StringBuilder text = new StringBuilder("\n" + CallHistory.DEFINITION + "\n");
     for (FunctionInfo function : units.functions()) {
       function
@@ -314,7 +310,7 @@ public final class CppSource {
     return text.toString();
   }
 
-  private String appended(EntryWriter harness, String entries) {
+  private String appended(FileHarness harness, String entries) {
     String added =
         UnhashedText.REST
             + "# 1 \"farkas-runtime\"\n"
@@ -369,8 +365,8 @@ public final class CppSource {
           case StubText.MARKER -> stubs.add(place.group(2));
           case ObserverText.MARKER -> observers.add(place.group(2));
           default -> {
-            for (EntryWriter.Place use :
-                writer.blamedFor(new EntryWriter.Place(place.group(2), place.group(3)))) {
+            for (FileHarness.Place use :
+                writer.blamedFor(new FileHarness.Place(place.group(2), place.group(3)))) {
               dropped |= units.dropEntry(use.entry(), use.call(), reason);
             }
           }

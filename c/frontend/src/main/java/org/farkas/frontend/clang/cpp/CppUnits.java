@@ -49,7 +49,6 @@ import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FixedMemory;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -94,13 +93,10 @@ final class CppUnits {
     definitions.forEach(
         (name, node) -> {
           Unplanned each = describe(name, node, original.whereNamed(node), file, instances);
-          boolean foreign = file.has(Feature.SYSTEM_LIBRARIES) && isOfSystemMacro(node, original);
-          own.add(foreign ? each.ofSystemHeader() : each);
+          own.add(isOfSystemMacro(node, original) ? each.ofSystemHeader() : each);
         });
     fixedMemory =
-        file.has(Feature.DEVICE_REGISTERS)
-            ? DeviceRegisters.in(file.declarations(), file.types(), file.stubs().context().text())
-            : List.of();
+         DeviceRegisters.in(file.declarations(), file.types(), file.stubs().context().text());
     Stream.concat(own.stream(), instances.stream())
         .forEach(each -> functions.put(each.function().name(), each.function()));
     own.stream()

@@ -34,7 +34,6 @@ import org.farkas.frontend.clang.cpp.stubs.StubPlan;
 import org.farkas.frontend.clang.cpp.stubs.StubValues;
 import org.farkas.source.CType;
 import org.farkas.source.VariableInfo;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** The variables of a C++ file that are inputs, and the definitions of those of other files. */
@@ -101,11 +100,9 @@ final class CppVariables {
         || storage.containsKey(symbol)) {
       return;
     }
-    if (!file.has(Feature.OBJECT_STUBS) || (settable && plain.isPresent())) {
-      if (settable && (plain.isPresent() || clang_isPODType(type) != 0)) {
+    if (settable && plain.isPresent()) {
         storage.put(symbol, "__typeof__(%1$s) %1$s = {};\n".formatted(name));
-      }
-    } else if (file.stubs().context().hasInitialiser(node)) {
+ } else if (file.stubs().context().hasInitialiser(node)) {
       storage.put(symbol, "decltype(%1$s) %1$s;\n".formatted(name));
     } else if (plain.isPresent() || CTypeReader.constant(type)) {
       // Under this name the variable is not constant, so no compiler takes its value for the real

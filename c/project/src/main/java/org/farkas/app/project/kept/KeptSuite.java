@@ -71,7 +71,8 @@ public final class KeptSuite {
     Ownership team = review.team;
     boolean whole = !options.policy().checks() && needsRewriting();
     review.text().tests().stream()
-        .filter(it -> whole && review.hasRun && !runs.containsKey(it))
+        .filter(it -> whole && !runs.containsKey(it))
+.filter(it -> review.hasRun || review.isOnlyText(it))
         .forEach(
             it ->
                 review.problems.putIfAbsent(

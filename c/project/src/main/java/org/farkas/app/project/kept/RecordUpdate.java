@@ -105,7 +105,6 @@ public final class RecordUpdate {
                     update.build().stream().toList(),
                     now.program(),
                     now.allCalls(),
-                    now.edition(),
                     now.stubbed())
                 .json(),
             review.declarations.typesIn(text),

@@ -46,8 +46,6 @@ final class ScenarioRuns {
   private final Declarations declarations;
   private final Budget whole;
 
-  /** For the tests that were stored before scenarios, by their names. */
-  private @Nullable Map<String, Scenario> converted;
 
   ScenarioRuns(ModuleCode code, Declarations declarations, Budget whole) {
     this.code = code;
@@ -127,15 +125,6 @@ final class ScenarioRuns {
     }
   }
 
-  private synchronized Optional<Scenario> converted(String test) {
-    if (converted == null) {
-      converted =
-          FirstEditionTests.scenarios(
-              code.layout().resolve(ProjectLayout.module(code.source().name())),
-              code.engine().request());
-    }
-    return Optional.ofNullable(converted.get(test));
-  }
 
   /** Cached inputs are preferred, because searches can vary more of them. */
   private Map<String, InputVector> inputs(SuiteRecord.Section section) {
@@ -149,15 +138,13 @@ final class ScenarioRuns {
                     .tests()
                     .forEach(
                         test -> {
-                          if (suite.cpp().has(Edition.Feature.REWRITABLE_TESTS)) {
                             cached.put(test.id(), test);
                             test.scenario().ifPresent(it -> cached.put(it.id(), test));
-                          }
                         }));
     SourceModel source = code.engine().source();
     Map<String, InputVector> tests = new LinkedHashMap<>();
     for (SuiteRecord.Entry entry : section.entries()) {
-      Optional<Scenario> scenario = scenario(section, entry).or(() -> converted(entry.name()));
+      Optional<Scenario> scenario = scenario(section, entry);
       Optional<String> id = scenario.map(Scenario::id);
       Optional<InputVector> inputs =
           Optional.ofNullable(cached.get(id.orElse(entry.name())))

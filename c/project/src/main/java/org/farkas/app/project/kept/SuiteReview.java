@@ -93,6 +93,11 @@ final class SuiteReview {
     return functions.containsKey(test);
   }
 
+  /** Whether it is a generated test whose inputs are not recorded, so that it cannot be printed. */
+  boolean isOnlyText(String test) {
+    return record.tests().anyMatch(it -> it.name().equals(test) && it.scenario().isNull());
+  }
+
   SuiteText text() {
     return draft.map(Draft::text).orElse(SuiteText.EMPTY);
   }

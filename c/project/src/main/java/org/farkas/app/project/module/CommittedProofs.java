@@ -116,6 +116,17 @@ final class CommittedProofs {
     return module.engine.search(task.then(UnitEngine.Simplification.later(budget))).result();
   }
 
+  /** The targets that the committed proofs claim. */
+  List<Target> claimed() {
+    Set<String> keys =
+        module.suite().proofsOf(function).stream()
+            .flatMap(it -> it.targets().stream())
+            .collect(Collectors.toSet());
+    return scope.targets().stream()
+        .filter(it -> keys.contains(module.key(it)) && policy.searches(it.where().line()))
+        .toList();
+  }
+
   /**
    * What to commit of the proofs in a result.
    *

@@ -387,6 +387,11 @@ final class FunctionSearch implements SearchPasses.Unit {
     }
   }
 
+  /** The targets that were infeasible when the record was written. */
+  List<Target> provedBefore() {
+    return committedProofs.claimed();
+  }
+
   /** What the record needs for the proofs of some of the module's targets. */
   List<ProofHint> proofsToCommit(Set<Target> infeasible) {
     return committedProofs.hints(result, infeasible::contains);

@@ -47,8 +47,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class FunctionStore {
 
-  /** The key of {@link #entryPlan} among the stored calls. */
-  private static final String ENTRY_PLAN = "entry plan";
 
   private final OpenModule module;
   private final String function;
@@ -172,17 +170,6 @@ final class FunctionStore {
         others.mismatches());
   }
 
-  /** A hash of the calls that the inputs of a C++ function select; empty for C. */
-  private List<String> entryPlan() {
-    return module
-        .engine
-        .source()
-        .function(function)
-        .flatMap(FunctionInfo::cpp)
-        .flatMap(CppFunction::entry)
-        .map(entry -> List.of(entry.planHash()))
-        .orElse(List.of());
-  }
 
   private Fingerprint fingerprint() {
     List<String> settings = new ArrayList<>(module.options.settingsOf(function));
@@ -350,7 +337,7 @@ final class FunctionStore {
         proofs,
         open,
         result.preconditions(),
-        module.has(Trait.GENERATED_ENTRIES) ? Map.of(ENTRY_PLAN, entryPlan()) : Map.of(),
+        Map.of(),
         roles,
         progress.stages().stream().sorted().toList());
   }

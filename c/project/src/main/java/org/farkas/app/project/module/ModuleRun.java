@@ -13,6 +13,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.farkas.job.Suggestions;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.function.Stage;
 import org.farkas.app.project.kept.JudgedSuite;
@@ -432,7 +433,8 @@ public final class ModuleRun {
   private Result result(UnitJob.Suite suite, boolean complete) {
     ModuleSuite outcome = (ModuleSuite) suite.outcome();
     Optional<SuiteUpdate> update = outcome.update().filter(_ -> module.suite().isWritten());
-    List<OutputFile> files = new ArrayList<>(suite.delivered().files());
+    noteLostProofs(outcome.unit().ledger());
+List<OutputFile> files = new ArrayList<>(suite.delivered().files());
     if (update.isPresent()) {
       Ledger ledger = outcome.unit().ledger();
       Set<Target> infeasible =
@@ -476,6 +478,21 @@ public final class ModuleRun {
         module.layout.portableJson(RecordJson.write(outline())),
         complete && status == ExitStatus.DECIDED && changes.isEmpty(),
         status);
+  }
+
+  private void noteLostProofs(Ledger ledger) {
+    Set<Target> proved = new HashSet<>();
+    searches.values().forEach(each -> proved.addAll(each.provedBefore()));
+    List<String> lost =
+        ledger.targets().stream()
+            .filter(it -> proved.contains(it) && ledger.verdict(it) instanceof Verdict.Open)
+            .map(it -> "`%s` %s (line %d)".formatted(it.text(), it.outcome(), it.where().line()))
+            .toList();
+    if (!lost.isEmpty()) {
+      module.note(
+          "warning: these targets are open, because their stored proofs could not be confirmed or found again: "
+              + Suggestions.listing(lost));
+    }
   }
 
   private Outline outline() {

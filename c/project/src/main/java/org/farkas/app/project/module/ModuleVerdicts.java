@@ -26,7 +26,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.cpp.EntryWriter;
+import org.farkas.harness.FileHarness;
 import org.jspecify.annotations.NullMarked;
 
 /** Gives each target of a module one verdict, from the results of all its functions. */
@@ -165,7 +165,7 @@ final class ModuleVerdicts {
                 proof -> ledger.markInfeasible(target, proof.certificate(), proof.assumptions()),
                 () -> {
                   Verdict.Open open = open(target, untried);
-                  boolean inThunk = open.where().file().startsWith(EntryWriter.MARKER);
+                  boolean inThunk = open.where().file().startsWith(FileHarness.MARKER);
                   ledger.markOpen(target, open.reason(), inThunk ? target.where() : open.where());
                 });
       }
@@ -286,7 +286,7 @@ final class ModuleVerdicts {
 
   /** An entry faults where it reads an invalid result, so the fault belongs to its function. */
   private Finding atUnit(Finding finding) {
-    if (!finding.where().file().startsWith(EntryWriter.MARKER)) {
+    if (!finding.where().file().startsWith(FileHarness.MARKER)) {
       return finding;
     }
     SourceSpan unit =

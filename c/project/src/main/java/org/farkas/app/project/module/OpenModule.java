@@ -290,7 +290,6 @@ public final class OpenModule implements ModuleCode {
         List.of(),
         ModuleHeader.program(paths.flags(), paths.otherNames()),
         options.general().checks().allCalls(),
-        options.general().source().entries().cpp().edition(),
         stubbed);
   }
 

@@ -112,10 +112,6 @@ public record CommittedModule(
                             it.settings().getOrDefault(InputsFile.OTHERS, "").lines().toList()))
                 .orElse(""),
             /* allCalls= */ false,
-            any.map(StoredSuite::cpp)
-                .filter(it -> it.has(Edition.Feature.REWRITABLE_TESTS))
-                .map(CppOptions::edition)
-                .orElse(Edition.CURRENT),
             List.of());
     Map<String, String> files = read(out, header);
     SuiteText text = text(files);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * @param build how its suite is built; empty or one
  * @param program a hash of the flags and linked files for which the suite was written
  * @param allCalls whether it was written with {@code --strict-checks all}
- * @param stubbed the functions that {@code --callees auto} must not link
+ * @param stubbed the functions that {@code --callees auto} must not link, and perhaps {@link #VALUE_CLASSES}
  */
 @NullMarked
 public record ModuleHeader(
@@ -29,8 +29,10 @@ public record ModuleHeader(
     List<SuiteBuild> build,
     String program,
     boolean allCalls,
-    Edition edition,
     List<String> stubbed) {
+  /** Among the stubbed callees, all members of the C++ classes that would run for real. */
+  public static final String VALUE_CLASSES = "value classes";
+
   /** Empty for the record of a Java class. */
   public static Optional<ModuleHeader> of(SuiteRecord record) {
     return RecordJson.read(record.header(), ModuleHeader.class);

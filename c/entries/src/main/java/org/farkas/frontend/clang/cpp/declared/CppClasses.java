@@ -104,7 +104,7 @@ public final class CppClasses {
   private List<CXType> bases(CXType type, boolean onlyPublic) {
     return own(type, CXCursor_CXXBaseSpecifier).stream()
         .filter(each -> !onlyPublic || CppNames.isPublic(each.cursor()))
-        .map(each -> CppTypes.within(type, each.canonicalType()))
+        .map(AstNode::canonicalType)
         .toList();
   }
 

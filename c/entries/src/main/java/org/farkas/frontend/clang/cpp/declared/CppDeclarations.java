@@ -56,7 +56,6 @@ import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.source.cpp.CppOptions;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** The functions and variables that the user's text declares, in all namespaces and classes. */
@@ -85,19 +84,17 @@ public final class CppDeclarations {
   }
 
   /**
-   * Adds the instances of templates; the first edition has none.
+   * Adds the instances of templates.
    *
    * @param enter gets each instantiated body that may show more than its template
    * @param look then gets the nodes of that body
    */
   public void addInstances(
       PlainTypes types, CppOptions options, Consumer<AstNode> enter, Consumer<AstNode> look) {
-    if (options.has(Feature.TEMPLATE_INSTANCES)) {
       TemplateInstances found = new TemplateInstances(unit, this, types, options);
       found.walk(enter, look);
       classes.addAll(found.polymorphicClasses());
       instances = Optional.of(found);
-    }
   }
 
   /** Has a finder note the code that stands outside the bodies of the {@link #definitions}. */

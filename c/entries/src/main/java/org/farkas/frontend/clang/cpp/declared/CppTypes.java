@@ -34,7 +34,6 @@ public final class CppTypes {
   public static final String MAP = "std::(unordered_)?(multi)?map";
 
   private static final Pattern LAST_NUMBER = Pattern.compile(".*, (\\d{1,9})(?:UL?)?>");
-  private static final Pattern TYPE_PARAMETER = Pattern.compile("type-parameter-0-(\\d+)");
 
   private static final Pattern UNNAMED = Pattern.compile("\\((lambda|unnamed|anonymous) ");
 
@@ -106,16 +105,6 @@ public final class CppTypes {
     };
   }
 
-  /**
-   * A type in a member of a class. Only the first edition has dependent ones: a parameter of the
-   * class's template, or a reference to one, becomes its argument, and others are not supported.
-   */
-  public static CXType within(CXType owner, CXType member) {
-    Matcher parameter = TYPE_PARAMETER.matcher(CppNames.unqualified(referred(member)));
-    return parameter.matches() && clang_Type_getNumTemplateArguments(owner) > 0
-        ? argument(owner, Integer.parseInt(parameter.group(1)))
-        : member;
-  }
 
   public static boolean isDependent(CXType type) {
     return CppNames.of(type).contains("-parameter-");

@@ -26,7 +26,6 @@ import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.InstanceMembers;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.cpp.CppOptions;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads the members of the classes of a file, and of the instances of its templates. */
@@ -36,15 +35,13 @@ final class MemberReader {
   private static final int SMALL_CLASS = 40;
 
   private final TranslationUnit unit;
-  private final boolean instances;
 
   /** By the name of a class, the instances of its member templates that the file makes. */
   private final Map<String, List<CXCursor>> memberTemplates = new HashMap<>();
 
-  MemberReader(TranslationUnit unit, CppOptions options) {
+  MemberReader(TranslationUnit unit) {
     this.unit = unit;
-    this.instances = options.has(Feature.TEMPLATE_INSTANCES);
-    for (CXCursor each : instances ? unit.instantiations() : List.<CXCursor>of()) {
+    for (CXCursor each : unit.instantiations()) {
       CXCursor scope = clang_getCursorSemanticParent(each);
       // One without parameters would be taken for a getter, and called without its arguments.
       if (CppNames.isClass(scope.kind())
@@ -57,9 +54,6 @@ final class MemberReader {
     }
   }
 
-  /**
-   * For an instance, the first edition gives those of its template; see {@link CppTypes#within}.
-   */
   List<AstNode> of(CXType type) {
     AstNode declaration =
         new AstNode(unit, clang_getTypeDeclaration(clang_getCanonicalType(type)), null, -1);
@@ -70,13 +64,6 @@ final class MemberReader {
             .filter(each -> CppNames.isTemplate(each.kind()))
             .filter(each -> clang_Location_isInSystemHeader(each.location()) == 0)
             .filter(_ -> members.stream().noneMatch(it -> clang_isDeclaration(it.kind()) != 0));
-    if (!instances) {
-      return template
-          .filter(each -> each.kind() == CXCursor_ClassTemplate)
-          .flatMap(AstNode::definition)
-          .map(AstNode::children)
-          .orElse(members);
-    }
     if (template.isPresent() && clang_isCursorDefinition(declaration.cursor()) != 0) {
       members.clear();
       members.addAll(InstanceMembers.of(declaration));

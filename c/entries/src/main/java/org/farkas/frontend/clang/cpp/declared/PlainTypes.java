@@ -60,7 +60,6 @@ import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CType;
 import org.farkas.source.cpp.CppOptions;
-import org.farkas.source.cpp.Edition.Feature;
 import org.farkas.source.language.DataModel;
 import org.jspecify.annotations.NullMarked;
 
@@ -79,17 +78,13 @@ public final class PlainTypes {
   private final CTypeReader numbers;
   private final MemberReader members;
   private final boolean signedChar;
-  private final boolean unnamedEnums;
-  private final boolean signatureTemplates;
   private final Map<String, CType.Record> records = new HashMap<>();
   private final Map<String, Optional<CType>> known = new HashMap<>();
   private final Set<String> withInitialisers = new HashSet<>();
 
-  public PlainTypes(TranslationUnit unit, DataModel model, CppOptions options) {
-    this.members = new MemberReader(unit, options);
+  public PlainTypes(TranslationUnit unit, DataModel model) {
+    this.members = new MemberReader(unit);
     this.signedChar = model.signedChar();
-    this.unnamedEnums = options.has(Feature.UNNAMED_TYPES);
-    this.signatureTemplates = options.has(Feature.SIGNATURE_TEMPLATES);
     this.unit = unit;
     this.numbers = new CTypeReader(unit);
   }
@@ -135,7 +130,7 @@ public final class PlainTypes {
           clang_getNumElements(type) > 0 && plain(clang_getArrayElementType(type), seen);
       case CXType_Record -> !seen.add(CppNames.unqualified(type)) || plainRecord(type, seen);
       case CXType_Enum ->
-          (nameable(type) || (unnamedEnums && UnnamedEnums.isSpelled(type)))
+          (nameable(type) || UnnamedEnums.isSpelled(type))
               && numbers.read(type) instanceof CType.Enumeration;
       case CXType_Float, CXType_Double -> true;
       default ->
@@ -178,7 +173,7 @@ public final class PlainTypes {
         && !Cursors.inSystemHeader(type)
         && accessible(type)
         && (!CppNames.unqualified(type).contains("(")
-            || (signatureTemplates && hasSpellableSignatures(type)));
+            || hasSpellableSignatures(type));
   }
 
   /** Whether tests can name all parts of the function types in a type and in its scopes. */
@@ -226,7 +221,7 @@ public final class PlainTypes {
               && !CTypeReader.constant(member.type())
               && !CppTypes.isReference(CppTypes.of(cursor))
               && (CppTypes.template(owner).isEmpty() || isFieldOfInstance(owner, member))
-              && plain(CppTypes.within(owner, member.type()), seen);
+              && plain(member.type(), seen);
       default -> clang_Cursor_isAnonymousRecordDecl(cursor) == 0;
     };
   }
@@ -234,7 +229,7 @@ public final class PlainTypes {
   private static boolean isFieldOfInstance(CXType owner, AstNode field) {
     return clang_Cursor_isBitField(field.cursor()) == 0
         && clang_Type_getOffsetOf(owner, field.spelling()) >= 0
-        && !CTypeReader.constant(CppTypes.within(owner, field.type()));
+        && !CTypeReader.constant(field.type());
   }
 
   private CType convert(CXType sugared) {
@@ -314,7 +309,7 @@ public final class PlainTypes {
         fields.add(
             new CType.Field(
                 member.spelling(),
-                convert(CppTypes.within(type, member.type())),
+                convert(member.type()),
                 clang_Type_getOffsetOf(type, member.spelling()),
                 width));
       }

@@ -27,7 +27,6 @@ import org.farkas.frontend.clang.cpp.declared.Registration;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the arguments of one call. Two parameters may describe one array or range. */
@@ -39,7 +38,7 @@ record ArgumentListPlan(
     BufferPlan buffers,
     ContainerPlan containers) {
   /** The arguments of a call that builds an object. An unsupported one may keep its default. */
-  Optional<List<CppArgument>> of(CXType owner, AstNode function, Place outer) {
+  Optional<List<CppArgument>> of(AstNode function, Place outer) {
     Place place = outer.usedBy(file.uses().of(function.spelling()));
     CXCursor cursor = function.cursor();
     List<CXType> types = CppTypes.parameters(cursor);
@@ -48,8 +47,8 @@ record ArgumentListPlan(
           List<CppArgument> all =
               supported(
                   types.size(),
-                  i -> buffers.pair(owner, cursor, i, place).or(() -> range(cursor, i, place)),
-                  i -> member(owner, types.get(i), parameterName(cursor, i), place));
+                  i -> buffers.pair(cursor, i, place).or(() -> range(cursor, i, place)),
+                  i -> arguments.of(types.get(i), parameterName(cursor, i), place));
           return Optional.of(all)
               .filter(_ -> all.size() == types.size() || hasDefault(cursor, all.size()));
         });
@@ -72,7 +71,7 @@ record ArgumentListPlan(
                 .or(
                     () ->
                         method
-                            ? buffers.range(CppTypes.of(scope), function, i, place)
+                            ? buffers.range(function, i, place)
                             : Optional.empty()),
         i ->
             position(function, i)
@@ -95,8 +94,7 @@ record ArgumentListPlan(
                                 .filter(_ -> i + 1 != data)
                                 .flatMap(
                                     it ->
-                                        buffers.pair(
-                                            CppTypes.owner(it), it, declared.applyAsInt(i), place)),
+                                        buffers.pair(it, declared.applyAsInt(i), place)),
                         i ->
                             arguments.of(
                                 types.get(i),
@@ -109,9 +107,6 @@ record ArgumentListPlan(
 
   /** An object for a {@code void *} that the function casts to its class. */
   private Optional<CppArgument> context(CXCursor function, int index, Place place) {
-    if (!file.has(Feature.POINTER_ARGUMENTS)) {
-      return Optional.empty();
-    }
     String name = parameterName(function, index);
     String declared = CppNames.unqualified(CppTypes.parameters(function).get(index));
     List<String> forms = new ArrayList<>();
@@ -148,8 +143,7 @@ record ArgumentListPlan(
     if (all && clang_Cursor_isVariadic(function) == 0) {
       return Optional.of(own);
     }
-    if (!file.has(Feature.OMITTED_ARGUMENTS)
-        || own.isEmpty()
+    if ( own.isEmpty()
         || !(all || hasDefault(function, own.size()))) {
       return Optional.empty();
     }
@@ -180,7 +174,7 @@ record ArgumentListPlan(
     while (all.size() < count) {
       int index = all.size();
       Optional<List<CppArgument>> next =
-          !file.has(Feature.PAIRED_ARGUMENTS) || index + 1 == count
+           index + 1 == count
               ? Optional.empty()
               : signature.attempt(() -> pair.apply(index));
       if (!all.addAll(next.orElseGet(() -> single.apply(index).stream().toList()))) {
@@ -196,18 +190,6 @@ record ArgumentListPlan(
         types.get(index), types.get(index + 1), parameterName(function, index), place);
   }
 
-  /** An argument whose type may depend on the parameters of its class's template. */
-  private Optional<CppArgument> member(CXType owner, CXType type, String name, Place place) {
-    if (type.kind() == CXType_Pointer && CppTypes.isDependent(type)) {
-      CXType pointee = CppTypes.within(owner, clang_getPointeeType(type));
-      return file.types()
-          .read(pointee)
-          .filter(each -> !(each instanceof CType.Array))
-          .map(_ -> signature.value(place.prefix() + name, file.types().pointerTo(pointee)))
-          .map(index -> new CppArgument.Value(index, CppNames.of(pointee) + " *"));
-    }
-    return arguments.of(CppTypes.within(owner, type), name, place);
-  }
 
   /** Only the first declaration of a function, or of its template, shows the defaults. */
   private boolean hasDefault(CXCursor function, int index) {

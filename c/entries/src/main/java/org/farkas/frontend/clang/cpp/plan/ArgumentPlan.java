@@ -23,7 +23,6 @@ import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses how one entry makes an argument of a type. Classes are left to {@link ObjectPlan}. */
@@ -102,19 +101,17 @@ public final class ArgumentPlan {
 
   /** Whether it is a class of a system header whose members can be read like the user's. */
   boolean isReadable(CXType type) {
-    return file.has(Feature.SYSTEM_LIBRARIES) && ForeignClassPlan.isReadable(type);
+    return  ForeignClassPlan.isReadable(type);
   }
 
   /** The recipe for any other class of a system header, if there is one. */
   public Optional<CppArgument.Recipe> foreign(CXType type, int instance, String name, Place place) {
-    return file.has(Feature.SYSTEM_LIBRARIES)
-        ? signature.attempt(() -> foreign.recipe(type, instance, name, place))
-        : Optional.empty();
+    return signature.attempt(() -> foreign.recipe(type, instance, name, place));
   }
 
   /** The call of a view's constructor with an array, if the other calls would not include it. */
   Optional<CppCall> view(CXType type, String name, Place place) {
-    return file.has(Feature.PAIRED_ARGUMENTS) ? buffers.view(type, name, place) : Optional.empty();
+    return buffers.view(type, name, place);
   }
 
   public ObjectPlan objects() {
@@ -205,8 +202,8 @@ public final class ArgumentPlan {
   }
 
   /** The arguments of a call that builds an object. An unsupported one may keep its default. */
-  public Optional<List<CppArgument>> of(CXType owner, AstNode function, Place outer) {
-    return lists.of(owner, function, outer);
+  public Optional<List<CppArgument>> of(AstNode function, Place outer) {
+    return lists.of(function, outer);
   }
 
   /** Empty if the type is not supported. */
@@ -219,17 +216,12 @@ public final class ArgumentPlan {
             plain(type, place.prefix() + name)
                 .or(
                     () ->
-                        file.has(Feature.LIBRARY_VALUES)
-                            ? values.direct(type, name, place)
-                            : Optional.empty())
+                        values.direct(type, name, place))
                 .or(() -> signature.attempt(() -> library(type, name, place)))
                 .or(() -> callback(type, place.prefix() + name))
                 .or(
                     () ->
-                        file.has(Feature.POINTER_ARGUMENTS)
-                            ? signature.attempt(
-                                () -> new ReleasedPointerPlan(file, objects).of(type, name, place))
-                            : Optional.empty())
+                        signature.attempt(() -> new ReleasedPointerPlan(file, objects).of(type, name, place)))
                 .or(() -> objects.argument(type, name, place)));
   }
 
@@ -267,7 +259,7 @@ public final class ArgumentPlan {
             ? CTypeReader.constant(target) && !place.kept()
             : type.kind() != CXType_Pointer;
     Optional<CppArgument> found =
-        file.has(Feature.POINTER_ARGUMENTS) && isIndirect(type)
+         isIndirect(type)
             ? of(target, name + "_target", place.ofElement())
             : temporary(target, name, place);
     return found.map(value -> temporary ? value : objects.variable(type, name, value, place));
@@ -287,11 +279,11 @@ public final class ArgumentPlan {
       int characters = signature.value(place.prefix() + name, file.types().characters());
       CppArgument.Text string = new CppArgument.Text(characters, text.get());
       return Optional.of(
-          file.has(Feature.LIBRARY_VALUES) && place.depth() == 0
+          place.depth() == 0
               ? buffers.withNul(string, place.prefix() + name)
               : string);
     }
-    if (file.has(Feature.LIBRARY_VALUES) && ContainerPlan.handles(type)) {
+    if (ContainerPlan.handles(type)) {
       return containers.of(type, name, place);
     }
     return switch (CppTypes.template(type)) {
@@ -303,8 +295,7 @@ public final class ArgumentPlan {
               .flatMap(length -> elements(type, name, place, copies(type, length), false))
               .or(
                   () ->
-                      !file.has(Feature.LIBRARY_VALUES)
-                              || CppTypes.extent(type).orElse(0) <= MOST_FIXED_ELEMENTS
+                       CppTypes.extent(type).orElse(0) <= MOST_FIXED_ELEMENTS
                           ? Optional.empty()
                           : values.longArray(type, name, place));
       case "std::pair", "std::chrono::duration" ->
@@ -315,7 +306,7 @@ public final class ArgumentPlan {
         yield elements(
             type, name, place, copies(type, plain ? VECTOR_ELEMENTS : VECTOR_OBJECTS), true);
       }
-      default -> file.has(Feature.LIBRARY_VALUES) ? values.of(type, name, place) : Optional.empty();
+      default -> values.of(type, name, place);
     };
   }
 
@@ -356,9 +347,7 @@ public final class ArgumentPlan {
             ? clang_getPointeeType(type)
             : CppTypes.template(type)
                     .matches(
-                        file.has(Feature.LIBRARY_VALUES)
-                            ? "(std|boost)::function"
-                            : "std::function")
+                        "(std|boost)::function")
                 ? CppTypes.argument(type, 0)
                 : type;
     if (function.kind() != CXType_FunctionProto) {

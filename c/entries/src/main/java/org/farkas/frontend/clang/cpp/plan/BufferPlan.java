@@ -77,50 +77,46 @@ record BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments
   }
 
   /** The arguments for two successive parameters, if they look like an array and its extent. */
-  Optional<List<CppArgument>> pair(CXType owner, CXCursor function, int index, Place place) {
+  Optional<List<CppArgument>> pair(CXCursor function, int index, Place place) {
     List<CXType> types = CppTypes.parameters(CppTypes.of(function));
     CXType one = types.get(index);
     CXType other = types.get(index + 1);
     String first = CppNames.parameterName(function, index);
     String second = CppNames.parameterName(function, index + 1);
     if (one.kind() == CXType_Pointer && other.kind() == CXType_Pointer) {
-      return range(owner, function, index, place);
+      return range(function, index, place);
     }
     if (other.kind() == CXType_Pointer) {
       // The length belongs to this pointer only if none follows it.
       boolean followed =
           index + 2 < types.size()
               && LengthNames.isLength(CppNames.parameterName(function, index + 2));
-      return pointee(owner, other)
-          .filter(element -> !followed && isLength(owner, one, first, element, second))
-          .map(element -> withLength(element, spelled(owner, one), second, place).reversed());
+      return pointee(other)
+          .filter(element -> !followed && isLength(one, first, element, second))
+          .map(element -> withLength(element, CppNames.unqualified(one), second, place).reversed());
     }
-    return pointee(owner, one)
-        .filter(element -> isLength(owner, other, second, element, first))
-        .map(element -> withLength(element, spelled(owner, other), first, place));
+    return pointee(one)
+        .filter(element -> isLength(other, second, element, first))
+        .map(element -> withLength(element, CppNames.unqualified(other), first, place));
   }
 
   /** The same for a start and an end. */
-  Optional<List<CppArgument>> range(CXType owner, CXCursor function, int index, Place place) {
+  Optional<List<CppArgument>> range(CXCursor function, int index, Place place) {
     List<CXType> types = CppTypes.parameters(CppTypes.of(function));
     String first = CppNames.parameterName(function, index);
     String second = CppNames.parameterName(function, index + 1);
-    return pointee(owner, types.get(index))
+    return pointee(types.get(index))
         .filter(_ -> CppNames.of(types.get(index)).equals(CppNames.of(types.get(index + 1))))
         .filter(_ -> first.matches(BEGIN) && second.matches(END))
         .filter(element -> element.kind() != CXType_Void)
         .map(element -> withEnd(element, first, place));
   }
 
-  private static String spelled(CXType owner, CXType type) {
-    return CppNames.unqualified(CppTypes.within(owner, type));
-  }
-
   /** What a pointer points to, if that can be an array of inputs. */
-  private Optional<CXType> pointee(CXType owner, CXType pointer) {
+  private Optional<CXType> pointee(CXType pointer) {
     return Optional.of(pointer)
         .filter(it -> it.kind() == CXType_Pointer)
-        .map(it -> CppTypes.within(owner, clang_getPointeeType(it)))
+        .map(it -> clang_getPointeeType(it))
         .filter(it -> it.kind() == CXType_Void || isElement(it));
   }
 
@@ -128,8 +124,8 @@ record BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments
     return file.types().read(type).filter(it -> !(it instanceof CType.Array)).isPresent();
   }
 
-  private boolean isLength(CXType owner, CXType type, String name, CXType element, String array) {
-    if (!(file.types().number(CppTypes.within(owner, type)).orElse(null) instanceof CType.Int it)
+  private boolean isLength(CXType type, String name, CXType element, String array) {
+    if (!(file.types().number(type).orElse(null) instanceof CType.Int it)
         || it.kind() == CType.IntKind.BOOL) {
       return false;
     }

@@ -29,7 +29,6 @@ import org.farkas.frontend.clang.cpp.declared.MethodRoles;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -89,27 +88,21 @@ final class ConstructionPlan {
       withHooks = false;
     }
     addOwn(name, place);
-    if (file.has(Feature.INDIRECT_CONSTRUCTION)) {
-      if (calls.isEmpty() && !fake && canDerive()) {
+    if (calls.isEmpty() && !fake && canDerive()) {
         fake = true;
         addOwn(name, place);
         fake = !calls.isEmpty();
       }
       if (calls.isEmpty() || (!fake && place.depth() == 0 && isBuiltByFriends())) {
         fake = false;
-        addSource(name, place);
-      }
-    }
+        addSource(name, place); }
     return choices();
   }
 
-  /** The call of one constructor; empty if a test could not destroy the object. */
+  /** The call of one constructor. */
   Optional<Choices> only(CXCursor constructor, List<CppArgument> values) {
-    boolean destructible = classes.isDestructible(type, fake);
-    fake |= !destructible && file.has(Feature.INDIRECT_CONSTRUCTION) && canDerive();
-    if (destructible || file.has(Feature.INDIRECT_CONSTRUCTION)) {
-      calls.add(construction(constructor, values, false));
-    }
+    fake |= !classes.isDestructible(type, fake) && canDerive();
+ calls.add(construction(constructor, values, false));
     return choices();
   }
 
@@ -122,7 +115,7 @@ final class ConstructionPlan {
   }
 
   private boolean needsHooks(Place place) {
-    if (!file.has(Feature.INDIRECT_CONSTRUCTION) || !classes.isUsers(type)) {
+    if (!classes.isUsers(type)) {
       return false;
     }
     List<String> hooks =
@@ -158,7 +151,7 @@ final class ConstructionPlan {
     boolean shared = needsSharedOwner();
     boolean constructible =
         destructible
-            || (file.has(Feature.INDIRECT_CONSTRUCTION) && owner.isEmpty() && !canDerive());
+            || (owner.isEmpty() && !canDerive());
     if (destructible && classes.own(type, CXCursor_Constructor).isEmpty()) {
       implicit(inner(name, place)).map(each -> shared ? shared(each) : each).ifPresent(calls::add);
     }
@@ -172,7 +165,7 @@ final class ConstructionPlan {
         .forEach(candidates::add);
     // The stub of a factory in another file is the only source of a singleton.
     boolean stubbed =
-        candidates.isEmpty() && calls.isEmpty() && file.has(Feature.INDIRECT_CONSTRUCTION);
+        candidates.isEmpty() && calls.isEmpty();
     classes.visible(type, CXCursor_CXXMethod).stream()
         .filter(each -> !fake && clang_CXXMethod_isStatic(each.cursor()) != 0)
         .filter(each -> each.definition().isPresent() || stubbed)
@@ -182,7 +175,7 @@ final class ConstructionPlan {
     for (AstNode each : candidates) {
       if (calls.isEmpty() || (calls.size() < most && signature.hasRoom())) {
         arguments
-            .of(type, each, inner(name + "_new" + (calls.size() + 1), place))
+            .of(each, inner(name + "_new" + (calls.size() + 1), place))
             .map(
                 values ->
                     each.kind() == CXCursor_Constructor
@@ -209,8 +202,7 @@ final class ConstructionPlan {
   }
 
   private boolean needsSharedOwner() {
-    return file.has(Feature.INDIRECT_CONSTRUCTION)
-        && owner.isEmpty()
+    return  owner.isEmpty()
         && classes.publicHierarchy(type).stream()
             .anyMatch(each -> CppTypes.template(each).equals("std::enable_shared_from_this"));
   }
@@ -248,11 +240,8 @@ final class ConstructionPlan {
     boolean usable =
         switch (yields) {
           case OBJECT -> classes.isDestructible(type, false);
-          case REFERENCE -> owner.isEmpty() || !file.has(Feature.INDIRECT_CONSTRUCTION);
-          case POINTER -> owner.isEmpty() && file.has(Feature.INDIRECT_CONSTRUCTION);
-          case OWNER ->
-              file.has(Feature.INDIRECT_CONSTRUCTION)
-                  && !CppTypes.isReference(result)
+          case REFERENCE, POINTER -> owner.isEmpty();
+ case OWNER ->  !CppTypes.isReference(result)
                   && (!owner.equals("std::unique_ptr") || owner.equals(CppTypes.template(result)));
         };
     return usable ? Optional.of(yields) : Optional.empty();
@@ -273,13 +262,13 @@ final class ConstructionPlan {
     CXCursor cursor = function.cursor();
     CXCursor scope = clang_getCursorSemanticParent(cursor);
     if (!CppNames.isClass(scope.kind()) || clang_CXXMethod_isStatic(cursor) != 0) {
-      return arguments.of(type, function, place).map(values -> factory(function, values));
+      return arguments.of(function, place).map(values -> factory(function, values));
     }
     CXType other = CppTypes.of(scope);
     Optional<CppArgument> object =
         arguments.objects().helper(other, place.usedBy(file.uses().of(function.spelling())));
     return object
-        .flatMap(_ -> arguments.of(other, function, place))
+        .flatMap(_ -> arguments.of(function, place))
         .map(values -> arguments.objects().method(other, cursor, object.orElseThrow(), values))
         .map(
             call ->
@@ -312,7 +301,7 @@ final class ConstructionPlan {
     if (!braces) {
       // Braces would initialise each member of an aggregate as if from empty braces.
       boolean explicit =
-          file.has(Feature.INDIRECT_CONSTRUCTION) && fields.stream().anyMatch(this::isExplicit);
+          fields.stream().anyMatch(this::isExplicit);
       CppCall.Form form = explicit ? CppCall.Form.FUNCTION : CppCall.Form.CONSTRUCTOR;
       return Optional.of(signature.call(form, built(), List.of()))
           .filter(_ -> classes.constructors(type).isEmpty());
@@ -322,7 +311,7 @@ final class ConstructionPlan {
           List<CppArgument> values = new ArrayList<>();
           for (AstNode each : fields) {
             arguments
-                .of(CppTypes.within(type, each.canonicalType()), each.spelling(), place)
+                .of(each.canonicalType(), each.spelling(), place)
                 .ifPresent(values::add);
           }
           return Optional.of(signature.call(CppCall.Form.BRACES, built(), values))

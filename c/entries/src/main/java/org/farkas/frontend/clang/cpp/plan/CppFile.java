@@ -6,7 +6,6 @@ import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.frontend.clang.cpp.stubs.StubPlan;
 import org.farkas.source.cpp.CppOptions;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** What the entries of one file are planned from. It is valid as long as the file's tree is. */
@@ -19,8 +18,4 @@ public record CppFile(
     StubPlan stubs,
     ObserverPlan observers,
     IdleAssignments idle,
-    CppOptions options) {
-  public boolean has(Feature feature) {
-    return options.has(feature);
-  }
-}
+    CppOptions options) {}

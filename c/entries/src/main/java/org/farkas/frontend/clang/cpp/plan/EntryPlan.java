@@ -26,7 +26,6 @@ import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the parameters, calls and results of the {@link CppEntry} of one function. */
@@ -156,7 +155,7 @@ public final class EntryPlan {
         (method.kind() == CXCursor_CXXMethod || method.kind() == CXCursor_ConversionFunction)
             && CppNames.isPublic(method)
             && clang_CXXMethod_isStatic(method) == 0
-            && file.has(Feature.UNNAMED_TYPES);
+            ;
     return callable
         ? ClassSource.of(CppTypes.owner(method), file.classes(), file.types())
         : Optional.empty();

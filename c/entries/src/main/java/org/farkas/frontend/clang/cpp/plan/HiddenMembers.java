@@ -36,7 +36,6 @@ import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
-import org.farkas.source.cpp.Edition.Feature;
 import org.farkas.source.cpp.HiddenAccess;
 import org.jspecify.annotations.NullMarked;
 
@@ -51,7 +50,6 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
   /** Whether tests may call a method that is not public. */
   public static boolean mayCall(CXCursor method, CppFile file) {
     return method.kind() == CXCursor_CXXMethod
-        && file.has(Feature.HIDDEN_MEMBERS)
         && (file.options().privateAccess() || isForSubclasses(declaration(method, file)));
   }
 
@@ -217,7 +215,7 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
 
   private void assign(
       CXType owner, AstNode field, CppArgument self, Place place, List<CppCall> to) {
-    CXType type = CppTypes.within(owner, field.canonicalType());
+    CXType type = field.canonicalType();
     boolean array = type.kind() == CXType_ConstantArray;
     CXType element = array ? clang_getArrayElementType(type) : type;
     // A private enumeration is set from a number.

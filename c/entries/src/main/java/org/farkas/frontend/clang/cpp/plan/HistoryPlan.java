@@ -35,7 +35,6 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.cpp.CallHistory;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the methods that change an object before the unit gets it: a {@link CallHistory}. */
@@ -44,7 +43,6 @@ final class HistoryPlan {
   private static final int MOST_METHODS = 12;
   private static final int MOST_CHOICES = 16;
   private static final int MOST_CALLBACKS = 4;
-  private static final int METHODS_OF_FIRST_EDITION = 8;
 
   private final CppFile file;
   private final CppClasses classes;
@@ -103,11 +101,6 @@ final class HistoryPlan {
             .distinct()
             .filter(it -> !called.contains(it))
             .toList();
-    if (!file.has(Feature.CALL_HISTORIES)) {
-      return IntStream.rangeClosed(1, methods.isEmpty() ? 0 : place.calls())
-          .mapToObj(number -> single(methods, name + "_call" + number, place))
-          .toList();
-    }
     List<CppCall> calls = new ArrayList<>();
     List<AstNode> withFixedArguments = new ArrayList<>();
     for (AstNode each : methods) {
@@ -158,18 +151,6 @@ final class HistoryPlan {
                 callbacks.call(site, self, it, inner), clang_getResultType(site.slot().type())));
   }
 
-  private Step single(List<AstNode> methods, String name, Place place) {
-    int selector = signature.selector(place.prefix() + name);
-    List<CppCall> calls = new ArrayList<>();
-    for (AstNode each : methods) {
-      if (calls.size() < METHODS_OF_FIRST_EDITION && signature.hasRoom()) {
-        arguments
-            .of(type, each, inner(each, name, place))
-            .ifPresent(values -> calls.add(preparing.apply(each, values)));
-      }
-    }
-    return new Step(selector, calls);
-  }
 
   private static Place inner(AstNode method, String name, Place place) {
     return place.within(name + "_" + CppNames.identifier(method.spelling()), 0);
@@ -193,7 +174,7 @@ final class HistoryPlan {
                 hasRows
                     ? signature.attempt(() -> withRows(method, types, name, place, inner))
                     : Optional.empty())
-        .or(() -> arguments.of(type, method, inner))
+        .or(() -> arguments.of(method, inner))
         .map(values -> preparing.apply(method, values));
   }
 
@@ -255,14 +236,11 @@ final class HistoryPlan {
         classes.methods(type).stream()
             .filter(each -> !CppClasses.isConst(each))
             .filter(each -> each.definition().isPresent())
-            .filter(each -> !file.has(Feature.CALL_HISTORIES) || !isCopy(each))
+            .filter(each ->  !isCopy(each))
             .toList();
     List<AstNode> direct = writing(methods, place.uses().used());
     Set<String> needed = new HashSet<>();
     direct.forEach(each -> needed.addAll(file.uses().of(each.spelling()).used()));
-    if (!file.has(Feature.CALL_HISTORIES)) {
-      return Stream.concat(direct.stream(), writing(methods, needed).stream()).distinct().toList();
-    }
     List<AstNode> others =
         methods.stream()
             .filter(each -> file.uses().mayWriteIndirectly(each.spelling(), place.uses()))

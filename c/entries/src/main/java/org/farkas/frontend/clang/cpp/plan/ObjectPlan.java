@@ -36,7 +36,6 @@ import org.farkas.source.CppArgument.Use;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.cpp.CallHistory;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the classes that an object of one entry may have, and how the object is passed. */
@@ -47,6 +46,9 @@ public final class ObjectPlan {
   private static final String RECEIVER = "object";
   static final String OVERLAPPING = "an object of type %s that is null, or overlaps another input";
 
+  /** The reason of the bound on an object's state. */
+  private static final String LONGER_HISTORY = "an object state that none of the tried call sequences builds";
+
   private static final String DERIVED = "an object of another class that is derived from %s";
 
   private final CppFile file;
@@ -55,8 +57,6 @@ public final class ObjectPlan {
   private final ArgumentPlan arguments;
   private final RecipePlan recipes;
 
-  /** The reason of the bound on an object's state. */
-  private final String longerHistory;
 
   /** The classes of the objects so far; two of one class could be the same object. */
   private final Set<String> planned = new HashSet<>();
@@ -69,10 +69,6 @@ public final class ObjectPlan {
     this.classes = file.classes();
     this.signature = signature;
     this.arguments = arguments;
-    this.longerHistory =
-        file.has(Feature.CALL_HISTORIES)
-            ? "an object state that none of the tried call sequences builds"
-            : "an object that a constructor and at most two public calls do not build";
     this.recipes = new RecipePlan(file, signature, arguments);
   }
 
@@ -90,14 +86,13 @@ public final class ObjectPlan {
                         type,
                         recipe,
                         !classes.isStateless(type) || !isDirect(recipe) || isDerived(recipe, type)
-                            ? longerHistory
+                            ? LONGER_HISTORY
                             : classes.isClosed(type)
                                 ? ""
                                 : DERIVED.formatted(CppNames.unqualified(type))));
     planned.add(CppNames.unqualified(type));
     positions =
         receiver
-            .filter(_ -> file.has(Feature.POSITIONS))
             .map(_ -> new PositionPlan(file, arguments, type, new CppArgument.Shared(id)));
     return receiver.map(CppArgument.class::cast);
   }
@@ -114,7 +109,7 @@ public final class ObjectPlan {
                     file, arguments, source.owner(), new CppArgument.Shared(((Instance) it).id())));
     String type = source.spelling();
     return owner
-        .flatMap(_ -> arguments.of(source.owner(), method, inner))
+        .flatMap(_ -> arguments.of(method, inner))
         .map(values -> method(source.owner(), method.cursor(), owner.orElseThrow(), values))
         .map(
             call ->
@@ -135,7 +130,7 @@ public final class ObjectPlan {
 
   private Optional<Recipe> ofDerivedClass(CXType type, int id, Place place) {
     return classes.derived(type).stream()
-        .filter(each -> file.has(Feature.INDIRECT_CONSTRUCTION) && classes.isUsers(each))
+        .filter(classes::isUsers)
         .limit(MOST_CLASSES)
         .flatMap(
             each -> signature.attempt(() -> recipes.of(each, id, RECEIVER, "", place)).stream())
@@ -169,7 +164,7 @@ public final class ObjectPlan {
                     own,
                     signature.selector(place.prefix() + name),
                     recipe,
-                    longerHistory,
+                    LONGER_HISTORY,
                     List.of()));
   }
 
@@ -245,8 +240,7 @@ public final class ObjectPlan {
     if ((!owned && !pointer && type.kind() != CXType_Record) || (owned && pointer)) {
       return Optional.empty();
     }
-    if (file.has(Feature.UNNAMED_TYPES)
-        && type.kind() == CXType_Record
+    if ( type.kind() == CXType_Record
         && !PlainTypes.accessible(type)) {
       return Optional.empty(); // tests cannot name even a null pointer to it
     }
@@ -306,7 +300,7 @@ public final class ObjectPlan {
    */
   private boolean isDirect(Recipe recipe) {
     return recipe.construction().choices().getFirst().form() == CppCall.Form.CONSTRUCTOR
-        && (!file.has(Feature.CALL_HISTORIES) || !hasHistory(recipe));
+        && !hasHistory(recipe);
   }
 
   private boolean hasHistory(Recipe recipe) {
@@ -327,9 +321,9 @@ public final class ObjectPlan {
             && file.types().read(type).isEmpty()
             && !(classes.isStateless(type) && found.size() == 1);
     if (classes.isClosed(type)) {
-      return histories ? longerHistory : OVERLAPPING.formatted(name);
+      return histories ? LONGER_HISTORY : OVERLAPPING.formatted(name);
     }
-    return DERIVED.formatted(name) + (classes.isStateless(type) ? "" : ", or " + longerHistory);
+    return DERIVED.formatted(name) + (classes.isStateless(type) ? "" : ", or " + LONGER_HISTORY);
   }
 
   private Optional<Recipe> recipe(CXType type, int id, String name, String owner, Place place) {
@@ -354,8 +348,7 @@ public final class ObjectPlan {
 
   /** Whether a test passes a copy: that of a shared pointer or of plain members runs no code. */
   private boolean isCopied(CXType parameter) {
-    return file.has(Feature.COPIED_ARGUMENTS)
-        && parameter.kind() == CXType_Record
+    return  parameter.kind() == CXType_Record
         && (CppTypes.template(parameter).equals("std::shared_ptr")
             || classes.hierarchy(parameter).stream().allMatch(this::copiesOnlyNumbers));
   }

@@ -81,12 +81,11 @@ public final class ObjectState {
         continue;
       }
       for (AstNode field : classes.own(owner, CXCursor_FieldDecl)) {
-        CXType declared = field.canonicalType();
-        CXType own = CppTypes.within(owner, declared);
+        CXType own = field.canonicalType();
         boolean open = CppNames.isPublic(field.cursor());
         if (names.add(field.spelling())
             && isState(field)
-            && !CppTypes.isReference(declared)
+            && !CppTypes.isReference(own)
             && !(open && types.number(own).isPresent())) {
           boolean hidden = !open && !returned.contains(field.spelling());
           spelling(own)

@@ -180,11 +180,11 @@ public final class ObserverPlan {
     for (AstNode field : classes.visible(type, CXCursor_FieldDecl)) {
       if (clang_Cursor_isBitField(field.cursor()) == 0 && names.add(field.spelling())) {
         found.add(new CppEntry.Observer(field.spelling(), true, Set.of(field.spelling())));
-        add(CppTypes.referred(CppTypes.within(type, field.canonicalType())), depth + 1);
+        add(CppTypes.referred(field.canonicalType()), depth + 1);
       }
     }
     for (AstNode method : classes.methods(type)) {
-      CXType result = CppTypes.referred(CppTypes.within(type, CppTypes.result(method.cursor())));
+      CXType result = CppTypes.referred(CppTypes.result(method.cursor()));
       List<String> arguments = arguments(method);
       if (!arguments.isEmpty()
           && isObserver(method)

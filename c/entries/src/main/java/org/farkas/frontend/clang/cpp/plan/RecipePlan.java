@@ -37,7 +37,6 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the constructors, assignments and public calls that build an object of one class. */
@@ -135,7 +134,7 @@ final class RecipePlan {
    */
   private Map<String, AstNode> setters(CXType type, Place place) {
     Map<String, AstNode> setters = new LinkedHashMap<>();
-    if (!file.has(Feature.SETTERS) || place.depth() > 1) {
+    if ( place.depth() > 1) {
       return setters;
     }
     for (AstNode method : classes.methods(type)) {
@@ -181,7 +180,7 @@ final class RecipePlan {
     String own = name + "_" + setter.spelling();
     building.add(CppNames.unqualified(type));
     Optional<List<CppArgument>> values =
-        arguments.of(type, setter, place.within(own, place.depth() == 0 && !optional ? 1 : 0));
+        arguments.of(setter, place.within(own, place.depth() == 0 && !optional ? 1 : 0));
     building.remove(CppNames.unqualified(type));
     return values.map(
         it ->
@@ -202,7 +201,6 @@ final class RecipePlan {
     List<CppCall> calls = new ArrayList<>();
     CppCall.Form form =
         clang_getTypeDeclaration(type).kind() == CXCursor_UnionDecl
-                && file.has(Feature.UNION_MEMBERS)
             ? CppCall.Form.UNION_ASSIGNMENT
             : CppCall.Form.ASSIGNMENT;
     building.add(CppNames.unqualified(type));
@@ -219,7 +217,7 @@ final class RecipePlan {
             form,
             self,
             field.spelling(),
-            CppTypes.within(type, field.canonicalType()),
+            field.canonicalType(),
             place.within(name, 0),
             calls);
         calls.subList(first, calls.size()).stream()
@@ -228,7 +226,7 @@ final class RecipePlan {
       }
     }
     for (InnerMember each :
-        file.has(Feature.UNION_MEMBERS) ? InnerMember.of(type, classes) : List.<InnerMember>of()) {
+        InnerMember.of(type, classes)) {
       CXType own = each.field().canonicalType();
       if (place.uses().used().contains(each.field().spelling())
           && isAssignable(each.field())
@@ -270,14 +268,14 @@ final class RecipePlan {
       // A test of init itself starts without it; a history can still call it first.
       boolean unit = place.depth() == 0 && each.spelling().equals(arguments.unit);
       if (INITIALISER.matcher(each.spelling()).matches()
-          && (!unit || !file.has(Feature.CALL_HISTORIES))
+          && !unit
           && !file.uses().of(each.spelling()).written().isEmpty()
           && !CppClasses.isConst(each)
           && (CppTypes.result(each.cursor()).kind() == CXType_Void
               || file.types().number(CppTypes.result(each.cursor())).isPresent())) {
         Optional<CppCall> call =
             arguments
-                .of(type, each, place.within(name + "_" + each.spelling(), 0))
+                .of(each, place.within(name + "_" + each.spelling(), 0))
                 .map(values -> preparing(type, each.cursor(), self, values));
         if (call.isPresent()) {
           boolean needed = leavesUnset(type, file.uses().of(each.spelling()).written());
@@ -317,7 +315,7 @@ final class RecipePlan {
   private CppCall preparing(
       CXType type, CXCursor method, CppArgument self, List<CppArgument> values) {
     return arguments.preparing(
-        method(type, method, self, values), CppTypes.within(type, CppTypes.result(method)));
+        method(type, method, self, values), CppTypes.result(method));
   }
 
   /** The call of a method. A fake's methods hide the overloads of its base class. */

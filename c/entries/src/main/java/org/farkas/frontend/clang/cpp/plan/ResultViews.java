@@ -26,7 +26,6 @@ import org.farkas.frontend.clang.cpp.declared.EigenTypes;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry.View;
-import org.farkas.source.cpp.Edition.Feature;
 import org.farkas.source.tree.Expression;
 import org.farkas.source.tree.Expression.Index;
 import org.farkas.source.tree.Expression.Member;
@@ -111,7 +110,7 @@ final class ResultViews {
       view(
           new CType.Array(CType.Int.CHAR, CHARACTERS),
           part.inner(it -> it, view(SIZE, part.call("size")), 0));
-    } else if (file.has(Feature.LIBRARY_VALUES) && numbers(type, part)) {
+    } else if ( numbers(type, part)) {
       return;
     } else if (file.classes().isUsers(type)) {
       members(type, part);
@@ -180,20 +179,18 @@ final class ResultViews {
     for (AstNode field : file.classes().visible(type, CXCursor_FieldDecl)) {
       if (!field.spelling().isEmpty()
           && clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
-        add(CppTypes.within(type, field.canonicalType()), part.member(field.spelling()));
+        add(field.canonicalType(), part.member(field.spelling()));
       }
     }
     Set<String> names = new HashSet<>();
     for (AstNode method : file.classes().methods(type)) {
-      CXType result = CppTypes.within(type, CppTypes.result(method.cursor()));
+      CXType result = CppTypes.result(method.cursor());
       if (CppClasses.isGetter(method)
           && (CppClasses.isConst(method) || (part.depth() == 0 && !CTypeReader.constant(type)))
           && clang_CXXMethod_isVirtual(method.cursor()) == 0
           && names.add(method.spelling())) {
         Part call = part.call(method.spelling());
-        (file.has(Feature.HIDDEN_MEMBERS)
-                ? field(type, method, part, call)
-                : Optional.of(call.read()))
+        field(type, method, part, call)
             .map(read -> new Part(call.path(), read, call.guard(), call.index(), call.depth()))
             .ifPresent(each -> add(CppTypes.referred(result), each));
       }

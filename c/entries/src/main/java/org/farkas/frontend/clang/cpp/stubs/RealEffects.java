@@ -14,7 +14,6 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** What the real function could do and its stub does not. No proof passes through such a stub. */
@@ -25,7 +24,7 @@ record RealEffects(StubContext file) {
    * them: through their constructors, or through a defaulted comparison.
    */
   boolean guessesMembers(StubShape shape) {
-    if (!shape.is(CXCursor_Constructor) || !file.options().has(Feature.OBJECT_STUBS)) {
+    if (!shape.is(CXCursor_Constructor) ) {
       return false;
     }
     return file.classes()

@@ -177,7 +177,7 @@ final class StubConstructor {
       candidates.sort(Comparator.comparingLong(each -> -given(type, each).count()));
     }
     for (AstNode constructor : candidates) {
-      List<CXType> parameters = StubInstances.parameters(type, constructor);
+      List<CXType> parameters = StubInstances.parameters(constructor);
       List<String> values = new ArrayList<>();
       for (int i = 0; i == values.size() && i < parameters.size(); i++) {
         CXType parameter = parameters.get(i);
@@ -194,7 +194,7 @@ final class StubConstructor {
   }
 
   private Stream<String> given(CXType type, AstNode constructor) {
-    List<CXType> parameters = StubInstances.parameters(type, constructor);
+    List<CXType> parameters = StubInstances.parameters(constructor);
     return IntStream.range(0, parameters.size())
         .mapToObj(
             i -> parameter(parameters.get(i), CppNames.parameterName(constructor.cursor(), i)))

@@ -26,7 +26,6 @@ public record StubContext(
     Set<String> usedFields,
     Optional<List<String>> caught,
     OutsideEffects seen,
-    CppOptions options,
     LinkedSymbols linked) {
   /** Whether a member, variable or parameter is declared with a value. */
   public boolean hasInitialiser(AstNode declaration) {

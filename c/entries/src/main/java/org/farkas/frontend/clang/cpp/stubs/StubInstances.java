@@ -146,16 +146,14 @@ public final class StubInstances {
         .filter(each -> !CppClasses.copiesOrMoves(each.cursor()))
         .filter(
             each ->
-                parameters(type, each).stream()
+                parameters(each).stream()
                     .noneMatch(it -> CppNames.unqualified(CppTypes.referred(it)).equals(own)))
         .sorted(Comparator.comparingInt(this::required))
         .toList();
   }
 
-  public static List<CXType> parameters(CXType type, AstNode constructor) {
-    return CppTypes.parameters(constructor.cursor()).stream()
-        .map(each -> CppTypes.within(type, each))
-        .toList();
+  public static List<CXType> parameters(AstNode constructor) {
+ return CppTypes.parameters(constructor.cursor());
   }
 
   /** The number of parameters without a default value. */
@@ -179,8 +177,8 @@ public final class StubInstances {
     Optional<List<String>> found =
         candidates.stream()
             .filter(each -> values.source().isPresent() && takesValues(type, each))
-            .max(Comparator.comparingInt(each -> parameters(type, each).size()))
-            .flatMap(each -> arguments(type, each, parameters(type, each).size(), name));
+            .max(Comparator.comparingInt(each -> parameters(each).size()))
+            .flatMap(each -> arguments(type, each, parameters(each).size(), name));
     for (AstNode each : candidates) {
       found = found.or(() -> arguments(type, each, required(each), name));
     }
@@ -190,7 +188,7 @@ public final class StubInstances {
 
   private boolean takesValues(CXType type, AstNode constructor) {
     return classes.showsState(type, file.usedFields())
-        && parameters(type, constructor).stream()
+        && parameters(constructor).stream()
             .map(CppTypes::referred)
             .allMatch(
                 it ->
@@ -201,7 +199,7 @@ public final class StubInstances {
   private Optional<List<String>> arguments(
       CXType type, AstNode constructor, int count, String name) {
     List<String> all = new ArrayList<>();
-    List<CXType> types = parameters(type, constructor).subList(0, count);
+    List<CXType> types = parameters(constructor).subList(0, count);
     while (all.size() < count) {
       int index = all.size();
       String own = joined(name, CppNames.parameterName(constructor.cursor(), index));
@@ -231,7 +229,7 @@ public final class StubInstances {
             .limit(MOST_FACTORIES)
             .toList();
     boolean onlyDefault =
-        constructors(type, false).stream().allMatch(each -> parameters(type, each).isEmpty());
+        constructors(type, false).stream().allMatch(each -> parameters(each).isEmpty());
     // A factory may itself call the stubs of its class.
     if (factories.isEmpty() || !onlyDefault || isScope(type) || values.source().isEmpty()) {
       return "";
@@ -281,7 +279,7 @@ public final class StubInstances {
   public String assignments(CXType type, String object, String name) {
     StringBuilder out = new StringBuilder();
     for (AstNode field : classes.visible(type, CXCursor_FieldDecl)) {
-      CXType own = CppTypes.within(type, field.canonicalType());
+      CXType own = field.canonicalType();
       if (file.seen().uses(field) && !pointsTo(own, type)) {
         out.append(
             values.assignment(own, object + field.spelling(), joined(name, field.spelling())));
@@ -296,7 +294,7 @@ public final class StubInstances {
     }
     for (AstNode method : classes.methods(type)) {
       Matcher setter = SETTER.matcher(method.spelling());
-      List<CXType> parameters = parameters(type, method);
+      List<CXType> parameters = parameters(method);
       if (setter.matches()
           && values.source().isPresent()
           && file.seen().callsGetter(setter.group(1))

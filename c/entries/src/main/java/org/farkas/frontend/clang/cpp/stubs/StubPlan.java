@@ -34,7 +34,6 @@ import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.cpp.CppDoubles;
 import org.farkas.source.cpp.CppMock;
-import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -115,10 +114,8 @@ public final class StubPlan {
           .add(CppNames.qualified(each.cursor()));
     }
     List<AstNode> functions = new ArrayList<>(own.undefined());
-    if (file.options().has(Feature.SYSTEM_LIBRARIES)) {
       functions.addAll(MissingFunctions.specialisations(unit));
       functions.addAll(file.seen().missing().ofLibraries(classes));
-    }
     functions.stream().filter(each -> !file.linked().defines(each)).forEach(this::declared);
   }
 
@@ -130,8 +127,7 @@ public final class StubPlan {
     StubShape shape = StubShape.of(CppNames.qualified(cursor), function);
     boolean implicit =
         clang_CXXMethod_isVirtual(cursor) != 0
-            || ((shape.isFactory() || new MethodRoles(classes).memberOfSetter(function).isPresent())
-                && file.options().has(Feature.OBJECT_STUBS));
+            || shape.isFactory() || new MethodRoles(classes).memberOfSetter(function).isPresent();
     if (!library
         && !function.spelling().matches("main|operator (new|delete).*")
         && (isMentioned(function) || implicit)) {
@@ -213,9 +209,8 @@ public final class StubPlan {
   }
 
   /** Tells the fakes and callbacks of different types apart, whichever is planned first. */
-  private String suffix(String type) {
-    String hash = new ContentHash().add(type).toString().substring(0, HASH_DIGITS);
-    return file.options().has(Feature.INDEPENDENT_ENTRIES) ? "_" + hash : "";
+  private static String suffix(String type) {
+ return "_" + new ContentHash().add(type).toString().substring(0, HASH_DIGITS);
   }
 
   /** An identifier that the file does not use. */
@@ -242,7 +237,7 @@ public final class StubPlan {
       String ending = StubResults.SKIPPED + "farkas_exit(0);";
       outcomes.add(
           new StubResults.Outcome(simple.type(), simple.spelling(), ending, simple.complete()));
-    } else if (file.options().has(Feature.OBJECT_STUBS)) {
+    } else {
       outcomes.addFirst(results.withObjects(name));
       completed = IncompleteClasses.define(shape, classes, declarations);
     }
@@ -330,7 +325,7 @@ public final class StubPlan {
             .read(referred)
             .filter(each -> isResult(each) && (written || !(each instanceof CType.Record)));
     if (plain.isEmpty()
-        || (StubShape.isArgumentList(type) && file.options().has(Feature.OBJECT_STUBS))) {
+        || StubShape.isArgumentList(type)) {
       return false;
     }
     CType own = written ? types.pointerTo(referred) : plain.get();
