@@ -190,8 +190,7 @@ record CRunOptions(
   }
 
   private static CppOptions cpp(Settings settings) {
-    return new CppOptions(
-         settings.get(Options.PRIVATE_ACCESS), settings.all(Options.INSTANTIATE));
+    return new CppOptions(settings.get(Options.PRIVATE_ACCESS), settings.all(Options.INSTANTIATE));
   }
 
   /** Refuses bad options of the whole run, which would otherwise fail in every file. */

@@ -28,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
  * script does not depend on the others.
  */
 @NullMarked
-public final class FileHarness  {
+public final class FileHarness {
   /** The function that copies the members of an object; it takes any pointer. */
   public static final String KEEP = "__farkas_keep_state";
 
@@ -78,13 +78,13 @@ public final class FileHarness  {
   }
 
   /** What all its entries need. It precedes the stubs. */
- public String prelude() {
+  public String prelude() {
     return Resources.text(FileHarness.class, "harness.cpp")
         + observers.map(ObserverText::templates).orElse("");
   }
 
   /** The definitions that an entry needs and that no earlier entry has needed. */
- public String write(FunctionInfo function, CppEntry entry) {
+  public String write(FunctionInfo function, CppEntry entry) {
     scripts.add(new ScriptWriter(function, entry, new ScriptFrame(this, function)).script());
     String text = pending.toString();
     pending.setLength(0);
@@ -104,7 +104,7 @@ public final class FileHarness  {
   }
 
   /** The places in entries that an error under a line marker is about. */
- public List<Place> blamedFor(Place marker) {
+  public List<Place> blamedFor(Place marker) {
     return List.copyOf(users.getOrDefault(marker.entry(), Set.of(marker)));
   }
 

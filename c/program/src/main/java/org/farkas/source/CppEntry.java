@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.farkas.base.ContentHash;
 import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.tree.Expression;
 import org.jspecify.annotations.NullMarked;
@@ -162,7 +161,6 @@ public record CppEntry(
     return new CppEntry(
         unit, result, earlier, exceptions, Set.copyOf(more), idle, procedures, effects);
   }
-
 
   /** Whether it may assign members that overlap. */
   public boolean assignsToUnion() {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.farkas.app.CheckedProgram;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.StoredPaths;
@@ -65,7 +64,6 @@ public final class InputsFile {
   public static final String VOUCHED = "vouched";
 
   private InputsFile() {}
-
 
   /**
    * The file for a planned suite.

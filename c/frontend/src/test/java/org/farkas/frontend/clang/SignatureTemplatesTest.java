@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.cpp.CppOptions;
 import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.marks.MarkRequest;
 import org.junit.jupiter.api.Test;
@@ -58,5 +57,4 @@ class SignatureTemplatesTest {
     assertThat(source.function("Owner_hidden").orElseThrow().cpp().orElseThrow().obstacle())
         .contains("are not supported");
   }
-
 }

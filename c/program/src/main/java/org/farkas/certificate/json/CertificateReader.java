@@ -39,7 +39,6 @@ import org.farkas.source.CallSequence;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.VolatileReads;
 import org.farkas.source.cpp.CppOptions;
-import org.farkas.source.language.Language;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.ShapeOptions;
 
@@ -152,9 +151,9 @@ public final class CertificateReader {
 
   private static CppOptions cpp(Path file, JsonNode node) {
     return CppOptions.stored(
-            file,
-            node.propertyStream()
-                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asText())));
+        file,
+        node.propertyStream()
+            .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asText())));
   }
 
   private static Decision.Kind mark(JsonNode name) {

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
+import org.farkas.harness.FileHarness;
 import org.farkas.ir.Function;
 import org.farkas.ir.Function.ParameterAttribute;
 import org.farkas.ir.Global;
@@ -19,7 +20,6 @@ import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
-import org.farkas.harness.FileHarness;
 import org.jspecify.annotations.NullMarked;
 
 /**

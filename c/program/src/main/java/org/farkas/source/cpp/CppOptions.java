@@ -3,13 +3,10 @@ package org.farkas.source.cpp;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.CppEntry;
 import org.farkas.source.language.Language;
@@ -31,7 +28,6 @@ public record CppOptions(
 
   /** Raise it when the parameters of an entry get another meaning, and add an upgrade step. */
   public static final String FORMAT = "3";
-
 
   private static final String PRIVATE_ACCESS = "privateAccess";
   private static final String INSTANTIATE = "instantiate";
@@ -58,8 +54,8 @@ public record CppOptions(
   }
 
   public CppOptions(boolean privateAccess, List<String> instantiate) {
- this(privateAccess, instantiate, List.of());
-}
+    this(privateAccess, instantiate, List.of());
+  }
 
   /** Reads the options of a file from what {@link #settings} has returned. */
   public static CppOptions stored(Path file, Map<String, String> settings) {
@@ -78,16 +74,14 @@ public record CppOptions(
         settings.getOrDefault(INCLUDED, "").lines().map(IncludedSource::stored).toList());
   }
 
-
   public CppOptions including(List<IncludedSource> files) {
     return new CppOptions(privateAccess, instantiate, files);
   }
 
-
   /** What the stored results of a file record; nothing for C. */
   public SortedMap<String, String> settings(Path file) {
     SortedMap<String, String> settings = new TreeMap<>();
-    if ( !Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
+    if (!Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
       return settings;
     }
     settings.put(FORMAT_SETTING, FORMAT);

@@ -100,7 +100,7 @@ public record EntryRequest(
         functions);
   }
 
-  /** The C++ functions that get an entry.  */
+  /** The C++ functions that get an entry. */
   public Predicate<FunctionInfo> wanted() {
     return filter.and(this::isUnit);
   }

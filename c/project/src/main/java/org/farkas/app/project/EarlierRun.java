@@ -16,7 +16,6 @@ import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.frontend.clang.driver.BuildToolchain;
-import org.farkas.source.cpp.Edition;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 

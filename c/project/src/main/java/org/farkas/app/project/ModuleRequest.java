@@ -25,7 +25,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.NotModelled;
 import org.farkas.source.EntryKind;
-import org.farkas.source.cpp.Edition;
+import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -156,7 +156,9 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
   List<String> stubbed() {
     Path folder = project.layout.resolve(ProjectLayout.module(source.name()));
     return project
-        .committed(source).filter(it -> !it.derived()).map(it -> it.header().stubbed())
+        .committed(source)
+        .filter(it -> !it.derived())
+        .map(it -> it.header().stubbed())
         .orElseGet(() -> StubFallback.stored(folder))
         .stream()
         .filter(it -> !(project.options.accept() && it.equals(ModuleHeader.VALUE_CLASSES)))

@@ -15,7 +15,6 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ModuleHeader;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.SystemHeaders;
-import org.farkas.source.cpp.Edition;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -73,14 +72,12 @@ public record ReadTask(
   }
 
   ReadTask with(LinkWrappers other) {
-    return new ReadTask(
-        root, name, suite, file, ownFlags, others, other, storedEntries, stubbed);
+    return new ReadTask(root, name, suite, file, ownFlags, others, other, storedEntries, stubbed);
   }
 
   ReadTask stubbing(Set<String> more) {
     List<String> all = Stream.concat(stubbed.stream(), more.stream()).distinct().sorted().toList();
-    return new ReadTask(
-        root, name, suite, file, ownFlags, others, link, storedEntries, all);
+    return new ReadTask(root, name, suite, file, ownFlags, others, link, storedEntries, all);
   }
 
   List<String> flags() {

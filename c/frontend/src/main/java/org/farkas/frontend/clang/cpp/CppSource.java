@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -107,7 +106,6 @@ public final class CppSource {
   private final boolean effectiveTypes;
   private final List<BuildDependence> dependences;
 
-
   /** That of the last {@link #text}. */
   private FileHarness writer = new FileHarness(false, Optional.empty());
 
@@ -192,8 +190,7 @@ public final class CppSource {
     CppClasses classes = new CppClasses(types, declarations.classes(), seen.seesClasses());
     StubPlan plan =
         new StubPlan(
-            new StubContext(
-                types, classes, text, usedFields, thrown.caught(), seen, linked),
+            new StubContext(types, classes, text, usedFields, thrown.caught(), seen, linked),
             registrations.all());
     plan.declare(unit, declarations);
     ObserverPlan observers =
@@ -259,8 +256,7 @@ public final class CppSource {
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
   public String text() {
     Optional<ObserverText> observers =
-        Optional.of(new ObserverText(refusedObservers))
-            .filter(_ ->  !refusedObservers.hasAll());
+        Optional.of(new ObserverText(refusedObservers)).filter(_ -> !refusedObservers.hasAll());
     writer = new FileHarness(false, observers);
     String entries = entries(writer);
     List<FunctionInfo> all =
@@ -294,9 +290,7 @@ public final class CppSource {
 
   /** The scripts of the last {@link #text}, or of the {@link #entriesForMutants}. */
   public Scripts scripts(boolean forMutants) {
-    return forMutants
-        ? scriptsForMutants
-        : writer.scripts();
+    return forMutants ? scriptsForMutants : writer.scripts();
   }
 
   private String entries(FileHarness harness) {

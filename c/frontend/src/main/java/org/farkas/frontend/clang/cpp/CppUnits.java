@@ -96,7 +96,7 @@ final class CppUnits {
           own.add(isOfSystemMacro(node, original) ? each.ofSystemHeader() : each);
         });
     fixedMemory =
-         DeviceRegisters.in(file.declarations(), file.types(), file.stubs().context().text());
+        DeviceRegisters.in(file.declarations(), file.types(), file.stubs().context().text());
     Stream.concat(own.stream(), instances.stream())
         .forEach(each -> functions.put(each.function().name(), each.function()));
     own.stream()

@@ -101,8 +101,8 @@ final class CppVariables {
       return;
     }
     if (settable && plain.isPresent()) {
-        storage.put(symbol, "__typeof__(%1$s) %1$s = {};\n".formatted(name));
- } else if (file.stubs().context().hasInitialiser(node)) {
+      storage.put(symbol, "__typeof__(%1$s) %1$s = {};\n".formatted(name));
+    } else if (file.stubs().context().hasInitialiser(node)) {
       storage.put(symbol, "decltype(%1$s) %1$s;\n".formatted(name));
     } else if (plain.isPresent() || CTypeReader.constant(type)) {
       // Under this name the variable is not constant, so no compiler takes its value for the real

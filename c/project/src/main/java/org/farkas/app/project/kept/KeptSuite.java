@@ -72,7 +72,7 @@ public final class KeptSuite {
     boolean whole = !options.policy().checks() && needsRewriting();
     review.text().tests().stream()
         .filter(it -> whole && !runs.containsKey(it))
-.filter(it -> review.hasRun || review.isOnlyText(it))
+        .filter(it -> review.hasRun || review.isOnlyText(it))
         .forEach(
             it ->
                 review.problems.putIfAbsent(

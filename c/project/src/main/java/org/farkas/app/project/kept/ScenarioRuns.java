@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.farkas.app.committed.ApiChanges;
 import org.farkas.app.committed.Signature;
 import org.farkas.app.committed.SuiteRecord;
-import org.farkas.app.project.legacy.FirstEditionTests;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredEntries;
 import org.farkas.base.Budget;
@@ -23,12 +22,10 @@ import org.farkas.replay.store.StoredTest;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.SourceModel;
-import org.farkas.source.cpp.Edition;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.SeedFit;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the committed scenarios of a module on the code as it is now. Safe for several threads. */
 @NullMarked
@@ -45,7 +42,6 @@ final class ScenarioRuns {
   private final ModuleCode code;
   private final Declarations declarations;
   private final Budget whole;
-
 
   ScenarioRuns(ModuleCode code, Declarations declarations, Budget whole) {
     this.code = code;
@@ -125,7 +121,6 @@ final class ScenarioRuns {
     }
   }
 
-
   /** Cached inputs are preferred, because searches can vary more of them. */
   private Map<String, InputVector> inputs(SuiteRecord.Section section) {
     String function = section.function().name();
@@ -138,8 +133,8 @@ final class ScenarioRuns {
                     .tests()
                     .forEach(
                         test -> {
-                            cached.put(test.id(), test);
-                            test.scenario().ifPresent(it -> cached.put(it.id(), test));
+                          cached.put(test.id(), test);
+                          test.scenario().ifPresent(it -> cached.put(it.id(), test));
                         }));
     SourceModel source = code.engine().source();
     Map<String, InputVector> tests = new LinkedHashMap<>();

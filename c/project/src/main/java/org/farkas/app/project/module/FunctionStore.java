@@ -36,8 +36,6 @@ import org.farkas.replay.store.SuiteStore;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
-import org.farkas.source.CppFunction;
-import org.farkas.source.FunctionInfo;
 import org.farkas.source.language.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.scenario.Scenario;
@@ -46,7 +44,6 @@ import org.jspecify.annotations.NullMarked;
 /** The folder of one function: its tests as data, its certificates, and the state of its search. */
 @NullMarked
 final class FunctionStore {
-
 
   private final OpenModule module;
   private final String function;
@@ -169,7 +166,6 @@ final class FunctionStore {
         others.findings(),
         others.mismatches());
   }
-
 
   private Fingerprint fingerprint() {
     List<String> settings = new ArrayList<>(module.options.settingsOf(function));

@@ -13,7 +13,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.farkas.job.Suggestions;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.function.Stage;
 import org.farkas.app.project.kept.JudgedSuite;
@@ -31,6 +30,7 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.PeakMemory;
+import org.farkas.job.Suggestions;
 import org.farkas.job.UnitJob;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.ProjectOptions;
@@ -434,7 +434,7 @@ public final class ModuleRun {
     ModuleSuite outcome = (ModuleSuite) suite.outcome();
     Optional<SuiteUpdate> update = outcome.update().filter(_ -> module.suite().isWritten());
     noteLostProofs(outcome.unit().ledger());
-List<OutputFile> files = new ArrayList<>(suite.delivered().files());
+    List<OutputFile> files = new ArrayList<>(suite.delivered().files());
     if (update.isPresent()) {
       Ledger ledger = outcome.unit().ledger();
       Set<Target> infeasible =
@@ -490,7 +490,8 @@ List<OutputFile> files = new ArrayList<>(suite.delivered().files());
             .toList();
     if (!lost.isEmpty()) {
       module.note(
-          "warning: these targets are open, because their stored proofs could not be confirmed or found again: "
+          "warning: these targets are open, because their stored proofs could not be confirmed or"
+              + " found again: "
               + Suggestions.listing(lost));
     }
   }

@@ -17,6 +17,7 @@ import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.harness.FileHarness;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.Assumption;
@@ -26,7 +27,6 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
-import org.farkas.harness.FileHarness;
 import org.jspecify.annotations.NullMarked;
 
 /** Gives each target of a module one verdict, from the results of all its functions. */

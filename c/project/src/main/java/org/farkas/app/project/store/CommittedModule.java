@@ -32,8 +32,6 @@ import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
-import org.farkas.source.cpp.CppOptions;
-import org.farkas.source.cpp.Edition;
 import org.jspecify.annotations.NullMarked;
 
 /**

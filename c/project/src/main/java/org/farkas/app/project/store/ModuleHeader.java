@@ -8,7 +8,6 @@ import org.farkas.app.committed.SuiteRecord;
 import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.replay.trial.SuiteBuild;
-import org.farkas.source.cpp.Edition;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,7 +18,8 @@ import org.jspecify.annotations.NullMarked;
  * @param build how its suite is built; empty or one
  * @param program a hash of the flags and linked files for which the suite was written
  * @param allCalls whether it was written with {@code --strict-checks all}
- * @param stubbed the functions that {@code --callees auto} must not link, and perhaps {@link #VALUE_CLASSES}
+ * @param stubbed the functions that {@code --callees auto} must not link, and perhaps {@link
+ *     #VALUE_CLASSES}
  */
 @NullMarked
 public record ModuleHeader(

@@ -91,10 +91,10 @@ public final class CppDeclarations {
    */
   public void addInstances(
       PlainTypes types, CppOptions options, Consumer<AstNode> enter, Consumer<AstNode> look) {
-      TemplateInstances found = new TemplateInstances(unit, this, types, options);
-      found.walk(enter, look);
-      classes.addAll(found.polymorphicClasses());
-      instances = Optional.of(found);
+    TemplateInstances found = new TemplateInstances(unit, this, types, options);
+    found.walk(enter, look);
+    classes.addAll(found.polymorphicClasses());
+    instances = Optional.of(found);
   }
 
   /** Has a finder note the code that stands outside the bodies of the {@link #definitions}. */

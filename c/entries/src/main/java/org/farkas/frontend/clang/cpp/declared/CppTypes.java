@@ -105,7 +105,6 @@ public final class CppTypes {
     };
   }
 
-
   public static boolean isDependent(CXType type) {
     return CppNames.of(type).contains("-parameter-");
   }

@@ -1,7 +1,6 @@
 package org.farkas.frontend.clang.cpp.declared;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
-import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_StaticAssert;
@@ -25,7 +24,6 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.InstanceMembers;
 import org.farkas.frontend.clang.ast.TranslationUnit;
-import org.farkas.source.cpp.CppOptions;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads the members of the classes of a file, and of the instances of its templates. */

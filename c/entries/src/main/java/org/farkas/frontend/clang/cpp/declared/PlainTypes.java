@@ -59,7 +59,6 @@ import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CType;
-import org.farkas.source.cpp.CppOptions;
 import org.farkas.source.language.DataModel;
 import org.jspecify.annotations.NullMarked;
 
@@ -172,8 +171,7 @@ public final class PlainTypes {
         && clang_Type_getSizeOf(type) > 0
         && !Cursors.inSystemHeader(type)
         && accessible(type)
-        && (!CppNames.unqualified(type).contains("(")
-            || hasSpellableSignatures(type));
+        && (!CppNames.unqualified(type).contains("(") || hasSpellableSignatures(type));
   }
 
   /** Whether tests can name all parts of the function types in a type and in its scopes. */

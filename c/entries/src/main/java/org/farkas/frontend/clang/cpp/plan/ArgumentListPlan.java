@@ -1,11 +1,9 @@
 package org.farkas.frontend.clang.cpp.plan;
 
-import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isVariadic;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalCursor;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
-import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 import static org.farkas.frontend.clang.cpp.declared.CppNames.parameterName;
 
 import java.util.ArrayList;
@@ -25,7 +23,6 @@ import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.Registration;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
-import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.jspecify.annotations.NullMarked;
 
@@ -68,11 +65,7 @@ record ArgumentListPlan(
             position(function, i)
                 .map(List::of)
                 .or(() -> range(function, i, place))
-                .or(
-                    () ->
-                        method
-                            ? buffers.range(function, i, place)
-                            : Optional.empty()),
+                .or(() -> method ? buffers.range(function, i, place) : Optional.empty()),
         i ->
             position(function, i)
                 .or(() -> signature.attempt(() -> context(function, i, place)))
@@ -92,9 +85,7 @@ record ArgumentListPlan(
                         i ->
                             site.handler()
                                 .filter(_ -> i + 1 != data)
-                                .flatMap(
-                                    it ->
-                                        buffers.pair(it, declared.applyAsInt(i), place)),
+                                .flatMap(it -> buffers.pair(it, declared.applyAsInt(i), place)),
                         i ->
                             arguments.of(
                                 types.get(i),
@@ -143,8 +134,7 @@ record ArgumentListPlan(
     if (all && clang_Cursor_isVariadic(function) == 0) {
       return Optional.of(own);
     }
-    if ( own.isEmpty()
-        || !(all || hasDefault(function, own.size()))) {
+    if (own.isEmpty() || !(all || hasDefault(function, own.size()))) {
       return Optional.empty();
     }
     // Tests compare the objects that are arguments themselves, so another one carries the bound.
@@ -174,9 +164,7 @@ record ArgumentListPlan(
     while (all.size() < count) {
       int index = all.size();
       Optional<List<CppArgument>> next =
-           index + 1 == count
-              ? Optional.empty()
-              : signature.attempt(() -> pair.apply(index));
+          index + 1 == count ? Optional.empty() : signature.attempt(() -> pair.apply(index));
       if (!all.addAll(next.orElseGet(() -> single.apply(index).stream().toList()))) {
         break;
       }
@@ -189,7 +177,6 @@ record ArgumentListPlan(
     return containers.range(
         types.get(index), types.get(index + 1), parameterName(function, index), place);
   }
-
 
   /** Only the first declaration of a function, or of its template, shows the defaults. */
   private boolean hasDefault(CXCursor function, int index) {

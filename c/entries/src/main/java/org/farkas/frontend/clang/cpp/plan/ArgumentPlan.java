@@ -101,7 +101,7 @@ public final class ArgumentPlan {
 
   /** Whether it is a class of a system header whose members can be read like the user's. */
   boolean isReadable(CXType type) {
-    return  ForeignClassPlan.isReadable(type);
+    return ForeignClassPlan.isReadable(type);
   }
 
   /** The recipe for any other class of a system header, if there is one. */
@@ -214,14 +214,13 @@ public final class ArgumentPlan {
     return signature.attempt(
         () ->
             plain(type, place.prefix() + name)
-                .or(
-                    () ->
-                        values.direct(type, name, place))
+                .or(() -> values.direct(type, name, place))
                 .or(() -> signature.attempt(() -> library(type, name, place)))
                 .or(() -> callback(type, place.prefix() + name))
                 .or(
                     () ->
-                        signature.attempt(() -> new ReleasedPointerPlan(file, objects).of(type, name, place)))
+                        signature.attempt(
+                            () -> new ReleasedPointerPlan(file, objects).of(type, name, place)))
                 .or(() -> objects.argument(type, name, place)));
   }
 
@@ -259,7 +258,7 @@ public final class ArgumentPlan {
             ? CTypeReader.constant(target) && !place.kept()
             : type.kind() != CXType_Pointer;
     Optional<CppArgument> found =
-         isIndirect(type)
+        isIndirect(type)
             ? of(target, name + "_target", place.ofElement())
             : temporary(target, name, place);
     return found.map(value -> temporary ? value : objects.variable(type, name, value, place));
@@ -279,9 +278,7 @@ public final class ArgumentPlan {
       int characters = signature.value(place.prefix() + name, file.types().characters());
       CppArgument.Text string = new CppArgument.Text(characters, text.get());
       return Optional.of(
-          place.depth() == 0
-              ? buffers.withNul(string, place.prefix() + name)
-              : string);
+          place.depth() == 0 ? buffers.withNul(string, place.prefix() + name) : string);
     }
     if (ContainerPlan.handles(type)) {
       return containers.of(type, name, place);
@@ -295,7 +292,7 @@ public final class ArgumentPlan {
               .flatMap(length -> elements(type, name, place, copies(type, length), false))
               .or(
                   () ->
-                       CppTypes.extent(type).orElse(0) <= MOST_FIXED_ELEMENTS
+                      CppTypes.extent(type).orElse(0) <= MOST_FIXED_ELEMENTS
                           ? Optional.empty()
                           : values.longArray(type, name, place));
       case "std::pair", "std::chrono::duration" ->
@@ -345,9 +342,7 @@ public final class ArgumentPlan {
     CXType function =
         type.kind() == CXType_Pointer
             ? clang_getPointeeType(type)
-            : CppTypes.template(type)
-                    .matches(
-                        "(std|boost)::function")
+            : CppTypes.template(type).matches("(std|boost)::function")
                 ? CppTypes.argument(type, 0)
                 : type;
     if (function.kind() != CXType_FunctionProto) {

@@ -243,7 +243,7 @@ record BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments
     return Stream.of(Stream.of(start), shown.stream(), fields)
         .flatMap(each -> each)
         .filter(each -> !CppNames.of(each).matches(".*-parameter-[1-9].*"))
-        .flatMap(each -> pointee(view, each).stream())
+        .flatMap(each -> pointee(each).stream())
         .findFirst();
   }
 }

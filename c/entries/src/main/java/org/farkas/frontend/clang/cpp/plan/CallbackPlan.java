@@ -151,7 +151,7 @@ record CallbackPlan(CppFile file, EntrySignature signature, ArgumentPlan argumen
     for (AstNode each : functions.toList()) {
       Optional<CppCall> call =
           arguments
-              .of(CppTypes.owner(each.cursor()), each, place.within("register", 0))
+              .of(each, place.within("register", 0))
               .map(values -> caller.apply(each.cursor(), values));
       if (call.isPresent()) {
         return Optional.of(

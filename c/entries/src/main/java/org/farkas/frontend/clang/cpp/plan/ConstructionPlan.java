@@ -89,20 +89,21 @@ final class ConstructionPlan {
     }
     addOwn(name, place);
     if (calls.isEmpty() && !fake && canDerive()) {
-        fake = true;
-        addOwn(name, place);
-        fake = !calls.isEmpty();
-      }
-      if (calls.isEmpty() || (!fake && place.depth() == 0 && isBuiltByFriends())) {
-        fake = false;
-        addSource(name, place); }
+      fake = true;
+      addOwn(name, place);
+      fake = !calls.isEmpty();
+    }
+    if (calls.isEmpty() || (!fake && place.depth() == 0 && isBuiltByFriends())) {
+      fake = false;
+      addSource(name, place);
+    }
     return choices();
   }
 
   /** The call of one constructor. */
   Optional<Choices> only(CXCursor constructor, List<CppArgument> values) {
     fake |= !classes.isDestructible(type, fake) && canDerive();
- calls.add(construction(constructor, values, false));
+    calls.add(construction(constructor, values, false));
     return choices();
   }
 
@@ -149,9 +150,7 @@ final class ConstructionPlan {
   private void addOwn(String name, Place place) {
     boolean destructible = classes.isDestructible(type, fake);
     boolean shared = needsSharedOwner();
-    boolean constructible =
-        destructible
-            || (owner.isEmpty() && !canDerive());
+    boolean constructible = destructible || (owner.isEmpty() && !canDerive());
     if (destructible && classes.own(type, CXCursor_Constructor).isEmpty()) {
       implicit(inner(name, place)).map(each -> shared ? shared(each) : each).ifPresent(calls::add);
     }
@@ -164,8 +163,7 @@ final class ConstructionPlan {
         .filter(each -> CppClasses.isCallable(each, fake))
         .forEach(candidates::add);
     // The stub of a factory in another file is the only source of a singleton.
-    boolean stubbed =
-        candidates.isEmpty() && calls.isEmpty();
+    boolean stubbed = candidates.isEmpty() && calls.isEmpty();
     classes.visible(type, CXCursor_CXXMethod).stream()
         .filter(each -> !fake && clang_CXXMethod_isStatic(each.cursor()) != 0)
         .filter(each -> each.definition().isPresent() || stubbed)
@@ -202,7 +200,7 @@ final class ConstructionPlan {
   }
 
   private boolean needsSharedOwner() {
-    return  owner.isEmpty()
+    return owner.isEmpty()
         && classes.publicHierarchy(type).stream()
             .anyMatch(each -> CppTypes.template(each).equals("std::enable_shared_from_this"));
   }
@@ -241,7 +239,8 @@ final class ConstructionPlan {
         switch (yields) {
           case OBJECT -> classes.isDestructible(type, false);
           case REFERENCE, POINTER -> owner.isEmpty();
- case OWNER ->  !CppTypes.isReference(result)
+          case OWNER ->
+              !CppTypes.isReference(result)
                   && (!owner.equals("std::unique_ptr") || owner.equals(CppTypes.template(result)));
         };
     return usable ? Optional.of(yields) : Optional.empty();
@@ -300,8 +299,7 @@ final class ConstructionPlan {
             && !fields.stream().allMatch(RecipePlan::isAssignable);
     if (!braces) {
       // Braces would initialise each member of an aggregate as if from empty braces.
-      boolean explicit =
-          fields.stream().anyMatch(this::isExplicit);
+      boolean explicit = fields.stream().anyMatch(this::isExplicit);
       CppCall.Form form = explicit ? CppCall.Form.FUNCTION : CppCall.Form.CONSTRUCTOR;
       return Optional.of(signature.call(form, built(), List.of()))
           .filter(_ -> classes.constructors(type).isEmpty());
@@ -310,9 +308,7 @@ final class ConstructionPlan {
         () -> {
           List<CppArgument> values = new ArrayList<>();
           for (AstNode each : fields) {
-            arguments
-                .of(each.canonicalType(), each.spelling(), place)
-                .ifPresent(values::add);
+            arguments.of(each.canonicalType(), each.spelling(), place).ifPresent(values::add);
           }
           return Optional.of(signature.call(CppCall.Form.BRACES, built(), values))
               .filter(_ -> values.size() == fields.size());

@@ -154,8 +154,7 @@ public final class EntryPlan {
     boolean callable =
         (method.kind() == CXCursor_CXXMethod || method.kind() == CXCursor_ConversionFunction)
             && CppNames.isPublic(method)
-            && clang_CXXMethod_isStatic(method) == 0
-            ;
+            && clang_CXXMethod_isStatic(method) == 0;
     return callable
         ? ClassSource.of(CppTypes.owner(method), file.classes(), file.types())
         : Optional.empty();

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -151,7 +150,6 @@ final class HistoryPlan {
                 callbacks.call(site, self, it, inner), clang_getResultType(site.slot().type())));
   }
 
-
   private static Place inner(AstNode method, String name, Place place) {
     return place.within(name + "_" + CppNames.identifier(method.spelling()), 0);
   }
@@ -236,7 +234,7 @@ final class HistoryPlan {
         classes.methods(type).stream()
             .filter(each -> !CppClasses.isConst(each))
             .filter(each -> each.definition().isPresent())
-            .filter(each ->  !isCopy(each))
+            .filter(each -> !isCopy(each))
             .toList();
     List<AstNode> direct = writing(methods, place.uses().used());
     Set<String> needed = new HashSet<>();

@@ -47,7 +47,8 @@ public final class ObjectPlan {
   static final String OVERLAPPING = "an object of type %s that is null, or overlaps another input";
 
   /** The reason of the bound on an object's state. */
-  private static final String LONGER_HISTORY = "an object state that none of the tried call sequences builds";
+  private static final String LONGER_HISTORY =
+      "an object state that none of the tried call sequences builds";
 
   private static final String DERIVED = "an object of another class that is derived from %s";
 
@@ -56,7 +57,6 @@ public final class ObjectPlan {
   private final EntrySignature signature;
   private final ArgumentPlan arguments;
   private final RecipePlan recipes;
-
 
   /** The classes of the objects so far; two of one class could be the same object. */
   private final Set<String> planned = new HashSet<>();
@@ -92,8 +92,7 @@ public final class ObjectPlan {
                                 : DERIVED.formatted(CppNames.unqualified(type))));
     planned.add(CppNames.unqualified(type));
     positions =
-        receiver
-            .map(_ -> new PositionPlan(file, arguments, type, new CppArgument.Shared(id)));
+        receiver.map(_ -> new PositionPlan(file, arguments, type, new CppArgument.Shared(id)));
     return receiver.map(CppArgument.class::cast);
   }
 
@@ -240,8 +239,7 @@ public final class ObjectPlan {
     if ((!owned && !pointer && type.kind() != CXType_Record) || (owned && pointer)) {
       return Optional.empty();
     }
-    if ( type.kind() == CXType_Record
-        && !PlainTypes.accessible(type)) {
+    if (type.kind() == CXType_Record && !PlainTypes.accessible(type)) {
       return Optional.empty(); // tests cannot name even a null pointer to it
     }
     int id = signature.id();
@@ -348,7 +346,7 @@ public final class ObjectPlan {
 
   /** Whether a test passes a copy: that of a shared pointer or of plain members runs no code. */
   private boolean isCopied(CXType parameter) {
-    return  parameter.kind() == CXType_Record
+    return parameter.kind() == CXType_Record
         && (CppTypes.template(parameter).equals("std::shared_ptr")
             || classes.hierarchy(parameter).stream().allMatch(this::copiesOnlyNumbers));
   }

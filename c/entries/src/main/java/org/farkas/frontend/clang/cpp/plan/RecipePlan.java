@@ -134,7 +134,7 @@ final class RecipePlan {
    */
   private Map<String, AstNode> setters(CXType type, Place place) {
     Map<String, AstNode> setters = new LinkedHashMap<>();
-    if ( place.depth() > 1) {
+    if (place.depth() > 1) {
       return setters;
     }
     for (AstNode method : classes.methods(type)) {
@@ -213,20 +213,13 @@ final class RecipePlan {
           && isAssignable(field)
           && !field.spelling().isEmpty()) {
         int first = calls.size();
-        assign(
-            form,
-            self,
-            field.spelling(),
-            field.canonicalType(),
-            place.within(name, 0),
-            calls);
+        assign(form, self, field.spelling(), field.canonicalType(), place.within(name, 0), calls);
         calls.subList(first, calls.size()).stream()
             .filter(call -> file.idle().has(type, field, call.arguments().getLast()))
             .forEach(call -> signature.idle().add(call.id()));
       }
     }
-    for (InnerMember each :
-        InnerMember.of(type, classes)) {
+    for (InnerMember each : InnerMember.of(type, classes)) {
       CXType own = each.field().canonicalType();
       if (place.uses().used().contains(each.field().spelling())
           && isAssignable(each.field())
@@ -314,8 +307,7 @@ final class RecipePlan {
 
   private CppCall preparing(
       CXType type, CXCursor method, CppArgument self, List<CppArgument> values) {
-    return arguments.preparing(
-        method(type, method, self, values), CppTypes.result(method));
+    return arguments.preparing(method(type, method, self, values), CppTypes.result(method));
   }
 
   /** The call of a method. A fake's methods hide the overloads of its base class. */

@@ -110,7 +110,7 @@ final class ResultViews {
       view(
           new CType.Array(CType.Int.CHAR, CHARACTERS),
           part.inner(it -> it, view(SIZE, part.call("size")), 0));
-    } else if ( numbers(type, part)) {
+    } else if (numbers(type, part)) {
       return;
     } else if (file.classes().isUsers(type)) {
       members(type, part);

@@ -24,7 +24,7 @@ record RealEffects(StubContext file) {
    * them: through their constructors, or through a defaulted comparison.
    */
   boolean guessesMembers(StubShape shape) {
-    if (!shape.is(CXCursor_Constructor) ) {
+    if (!shape.is(CXCursor_Constructor)) {
       return false;
     }
     return file.classes()

@@ -8,7 +8,6 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.LinkedSymbols;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
-import org.farkas.source.cpp.CppOptions;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -153,7 +153,7 @@ public final class StubInstances {
   }
 
   public static List<CXType> parameters(AstNode constructor) {
- return CppTypes.parameters(constructor.cursor());
+    return CppTypes.parameters(constructor.cursor());
   }
 
   /** The number of parameters without a default value. */

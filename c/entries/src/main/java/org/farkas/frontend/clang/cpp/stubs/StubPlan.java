@@ -114,8 +114,8 @@ public final class StubPlan {
           .add(CppNames.qualified(each.cursor()));
     }
     List<AstNode> functions = new ArrayList<>(own.undefined());
-      functions.addAll(MissingFunctions.specialisations(unit));
-      functions.addAll(file.seen().missing().ofLibraries(classes));
+    functions.addAll(MissingFunctions.specialisations(unit));
+    functions.addAll(file.seen().missing().ofLibraries(classes));
     functions.stream().filter(each -> !file.linked().defines(each)).forEach(this::declared);
   }
 
@@ -127,7 +127,8 @@ public final class StubPlan {
     StubShape shape = StubShape.of(CppNames.qualified(cursor), function);
     boolean implicit =
         clang_CXXMethod_isVirtual(cursor) != 0
-            || shape.isFactory() || new MethodRoles(classes).memberOfSetter(function).isPresent();
+            || shape.isFactory()
+            || new MethodRoles(classes).memberOfSetter(function).isPresent();
     if (!library
         && !function.spelling().matches("main|operator (new|delete).*")
         && (isMentioned(function) || implicit)) {
@@ -210,7 +211,7 @@ public final class StubPlan {
 
   /** Tells the fakes and callbacks of different types apart, whichever is planned first. */
   private static String suffix(String type) {
- return "_" + new ContentHash().add(type).toString().substring(0, HASH_DIGITS);
+    return "_" + new ContentHash().add(type).toString().substring(0, HASH_DIGITS);
   }
 
   /** An identifier that the file does not use. */
@@ -324,8 +325,7 @@ public final class StubPlan {
         types
             .read(referred)
             .filter(each -> isResult(each) && (written || !(each instanceof CType.Record)));
-    if (plain.isEmpty()
-        || StubShape.isArgumentList(type)) {
+    if (plain.isEmpty() || StubShape.isArgumentList(type)) {
       return false;
     }
     CType own = written ? types.pointerTo(referred) : plain.get();
