@@ -1,5 +1,6 @@
 package org.farkas.app.project.store;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
  *     #VALUE_CLASSES}
  */
 @NullMarked
+@JsonIgnoreProperties(ignoreUnknown = true) // a merge may bring in a record of an earlier release
 public record ModuleHeader(
     String root,
     String file,

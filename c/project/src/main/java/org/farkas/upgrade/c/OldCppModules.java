@@ -1,0 +1,165 @@
+package org.farkas.upgrade.c;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.farkas.app.committed.RecordFile;
+import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.committed.SuiteRecord.Fact;
+import org.farkas.app.delivery.CertificateFiles;
+import org.farkas.app.delivery.InputsFile;
+import org.farkas.app.project.store.CommittedModule;
+import org.farkas.app.project.store.FunctionState;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.JsonText;
+import org.farkas.base.json.RecordJson;
+import org.farkas.certificate.Certificate;
+import org.farkas.certificate.ProofHint;
+import org.farkas.certificate.json.CertificateReader;
+import org.farkas.certificate.json.ProofHintJson;
+import org.farkas.job.output.ResultFolders;
+import org.farkas.source.cpp.CppOptions;
+import org.farkas.source.language.Language;
+import org.farkas.upgrade.OldFolder;
+import org.farkas.upgrade.Step;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Converts the C++ modules whose entries were planned by the rules of 4939df9d or c591462f. Their
+ * inputs and certificates are about those entries, so today's Farkas cannot read them.
+ *
+ * <p>The tests stay in their suite, and count by their text. Each proof becomes a line of the
+ * record, so that the next run proves it again. Until then its targets are open.
+ */
+@NullMarked
+final class OldCppModules implements Step {
+  /** In the folder of a function, it keeps the files that can no longer be read. */
+  private static final String EARLIER = "earlier";
+
+  /** The first edition was not recorded. */
+  private static final Set<String> OLD_EDITIONS = Set.of("", "2");
+
+  @Override
+  public boolean isNeeded(Path out) {
+    return !oldModules(out).isEmpty();
+  }
+
+  @Override
+  public void convert(OldFolder folder) {
+    Map<String, SuiteRecord> records =
+        CommittedModule.in(folder.out()).stream()
+            .collect(Collectors.toMap(CommittedModule::name, CommittedModule::record));
+    for (Path module : oldModules(folder.out())) {
+      String name = String.valueOf(module.getFileName());
+      SuiteRecord record = records.get(name);
+      if (record != null) {
+        complete(record, module);
+        folder.store(folder.out().resolve(RecordFile.path(name)), RecordFile.text(record));
+      }
+      new WithdrawnProofs(folder).of(module);
+      ResultFolders.in(module).forEach(function -> putAside(folder, function));
+    }
+  }
+
+  private static List<Path> oldModules(Path out) {
+    return ResultFolders.in(out.resolve(ResultFolders.MODULES)).stream()
+        .filter(module -> ResultFolders.in(module).stream().anyMatch(OldCppModules::isOld))
+        .toList();
+  }
+
+  private static boolean isOld(Path function) {
+    return isOld(RecordJson.tree(function.resolve(InputsFile.PATH)), "/settings")
+        || certificates(function).stream().anyMatch(it -> isOld(RecordJson.tree(it), "/basis/cpp"));
+  }
+
+  private static boolean isOld(JsonNode stored, String settings) {
+    return stored.has("file")
+        && Language.of(Path.of(stored.path("file").asText())) == Language.CPP
+        && OLD_EDITIONS.contains(stored.at(settings).path(CppOptions.FORMAT_SETTING).asText());
+  }
+
+  private static List<Path> certificates(Path function) {
+    return ProjectFiles.entries(function.resolve(CertificateFiles.FOLDER)).stream()
+        .filter(it -> it.toString().endsWith(".json"))
+        .toList();
+  }
+
+  /** A record that has scenarios or proofs is newer than the results, and knows better. */
+  private static void complete(SuiteRecord record, Path module) {
+    if (record.tests().allMatch(it -> it.scenario().isNull())) {
+      EditionHeaders.keepStubsOfValueClasses(record.header());
+    }
+    for (SuiteRecord.Section section : record.sections()) {
+      String function = section.function().name();
+      if (section.all(Fact.INFEASIBLE).isEmpty()) {
+        proofs(module.resolve(function), function)
+            .forEach(it -> section.add(Fact.INFEASIBLE, ProofHintJson.write(it, function)));
+      }
+    }
+  }
+
+  private static List<ProofHint> proofs(Path folder, String function) {
+    Map<String, List<String>> targets =
+        RecordJson.tree(folder.resolve(FunctionState.FILE_NAME))
+            .path("proofs")
+            .propertyStream()
+            .collect(
+                Collectors.groupingBy(
+                    it -> it.getValue().path("certificate").asText(),
+                    TreeMap::new,
+                    Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+    return targets.entrySet().stream()
+        .map(it -> proof(folder.resolve(CertificateFiles.path(it.getKey())), function, it.getValue()))
+        .toList();
+  }
+
+  /** Without a readable certificate, the checker tries to follow all paths. */
+  private static ProofHint proof(Path file, String function, List<String> targets) {
+    try {
+      Certificate old = CertificateReader.read(ProjectFiles.text(file, StandardCharsets.UTF_8));
+      return new ProofHint(old.function(), targets, old.argument());
+    } catch (DiagnosticException _) {
+      return new ProofHint(function, targets, Certificate.Exhaustion.WITHOUT_TREE);
+    }
+  }
+
+  /** The file of the inputs stays without tests, because it says how the function was built. */
+  private static void putAside(OldFolder folder, Path function) {
+    delete(folder, function.resolve(FunctionState.FILE_NAME));
+    for (Path certificate : certificates(function)) {
+      keepCopy(folder, function, certificate);
+      delete(folder, certificate);
+    }
+    Path file = function.resolve(InputsFile.PATH);
+    if (RecordJson.tree(file) instanceof ObjectNode inputs && isOld(inputs, "/settings")) {
+      keepCopy(folder, function, file);
+      List.of("tests", "layouts", "types").forEach(inputs::putArray);
+      inputs
+          .withObjectProperty("settings")
+          .put(CppOptions.FORMAT_SETTING, CppOptions.FORMAT)
+          .put(InputsFile.UNCLEAN, "")
+          .put(InputsFile.VOUCHED, "");
+      folder.store(file, JsonText.of(json -> RecordJson.write(json, inputs)));
+    }
+  }
+
+  private static void keepCopy(OldFolder folder, Path function, Path file) {
+    folder.store(
+        function.resolve(EARLIER).resolve(String.valueOf(file.getFileName())),
+        ProjectFiles.text(file, StandardCharsets.UTF_8));
+  }
+
+  private static void delete(OldFolder folder, Path file) {
+    if (Files.exists(file)) {
+      folder.files().delete(folder.out().relativize(file).toString());
+    }
+  }
+}
