@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.json.RecordJson;
-import org.farkas.cli.fixtures.CommandLineFixture;
+import org.farkas.cli.CommandLineFixture;
 import org.farkas.cli.fixtures.StoredFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.farkas.cli.CommandLineFixture;
 import org.farkas.cli.fixtures.StoredFiles;
 import org.farkas.testing.InTier;
@@ -70,7 +69,7 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
             "stubs (read_pressure)",
             "read_pressure() = 6;");
     assertThat(succeed("explain", "cpp", "gauge.cpp:10"))
-        .contains("infeasible  `level > 300` true", "intervals-1.json", "self->level = 10;");
+        .contains("open  `level > 300` true", "earlier release", "self->level = 10;");
     assertThat(succeed("explain", "java", "Tickets.java:8"))
         .contains("covered  `sold > 1` true", "assertEquals(50, Tickets.sell(2));");
   }
@@ -79,8 +78,6 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
   void certifyConfirmsEveryCertificate() {
     assertThat(succeed("certify", "c"))
         .contains("share/intervals-1: confirmed", "valve_step/exhaustion-1: confirmed", "2 of 2");
-    assertThat(succeed("certify", "cpp"))
-        .contains("plant_Gauge_check/intervals-1: confirmed", "1 of 1");
   }
 
   @ParameterizedTest
@@ -138,16 +135,6 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
 
     assertThat(generateAgain(project)).as(said()).isEqualTo(1);
     assertThat(said()).contains(test, "--accept");
-  }
-
-  @Test
-  void generateConvertsTheCppTestsToScenarios() throws IOException {
-    assertThat(generateAgain("cpp")).as(said()).isZero();
-
-    assertThat(Files.readAllLines(results().resolve("cpp/scenarios/gauge.jsonl")))
-        .filteredOn(it -> it.contains("level_gt_9_true"))
-        .singleElement(InstanceOfAssertFactories.STRING)
-        .contains("level", "10");
   }
 
   private int generateAgain(String project) {

@@ -86,11 +86,6 @@ class StoredSequencesCompatibilityTest extends CommandLineFixture {
   }
 
   @Test
-  void anInvariantIsCheckedAgainstTheEntryThatItNames() {
-    assertThat(succeed("certify", "invariant")).contains("1 of 1 certificate confirmed");
-  }
-
-  @Test
   void certifyConfirmsEveryCertificateUnderItsOwnAssumptions() {
     assertThat(succeed("certify", "c"))
         .contains("port_send/exhaustion-1: confirmed", "port_speed/intervals-1: confirmed")

@@ -10,7 +10,6 @@ import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.kept.JudgedSuite;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.app.project.store.ModuleHeader;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
@@ -99,9 +98,6 @@ final class EarlierRun {
     }
     options.existing().ifPresent(each -> hash.add(each.fingerprint()));
     options.library().ifPresent(each -> hash.add(each.fingerprint()));
-    if (request.stubbed().contains(ModuleHeader.VALUE_CLASSES)) {
-      hash.add(ModuleHeader.VALUE_CLASSES);
-    }
     if (!project.linked.candidates().isEmpty()) {
       hash.add(project.linked.candidates().toString());
     }

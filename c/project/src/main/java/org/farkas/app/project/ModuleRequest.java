@@ -17,7 +17,6 @@ import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.CommittedModule;
-import org.farkas.app.project.store.ModuleHeader;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredEntries;
 import org.farkas.base.DiagnosticException;
@@ -138,7 +137,7 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
         committed
             .map(it -> entries(it.record().all(SuiteRecord.Fact.ENTRY), folder))
             .orElseGet(() -> StoredEntries.in(folder)),
-        stubbed());
+        committed.map(it -> it.header().stubbed()).orElseGet(() -> StubFallback.stored(folder)));
   }
 
   /** The cache may be from another branch, so it counts only for functions without such tests. */
@@ -149,19 +148,6 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
             committed.stream(),
             StoredEntries.in(folder).stream()
                 .filter(it -> !units.contains(EntryKind.of(it).unit())))
-        .toList();
-  }
-
-  /** The callees whose stubs the stored tests need. Accepting changes makes value classes real. */
-  List<String> stubbed() {
-    Path folder = project.layout.resolve(ProjectLayout.module(source.name()));
-    return project
-        .committed(source)
-        .filter(it -> !it.derived())
-        .map(it -> it.header().stubbed())
-        .orElseGet(() -> StubFallback.stored(folder))
-        .stream()
-        .filter(it -> !(project.options.accept() && it.equals(ModuleHeader.VALUE_CLASSES)))
         .toList();
   }
 }

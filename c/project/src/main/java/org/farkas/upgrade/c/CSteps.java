@@ -16,6 +16,6 @@ public final class CSteps {
    * @param engines for a step that must read the sources
    */
   public static List<Step> all(UnitEngine.Factory engines) {
-    return List.of();
+    return List.of(new EditionHeaders(), new OldCppModules());
   }
 }

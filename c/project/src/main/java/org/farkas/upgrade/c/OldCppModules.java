@@ -117,7 +117,9 @@ final class OldCppModules implements Step {
                     TreeMap::new,
                     Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
     return targets.entrySet().stream()
-        .map(it -> proof(folder.resolve(CertificateFiles.path(it.getKey())), function, it.getValue()))
+        .map(
+            it ->
+                proof(folder.resolve(CertificateFiles.path(it.getKey())), function, it.getValue()))
         .toList();
   }
 

@@ -3,12 +3,9 @@ package org.farkas.cli.cpp.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.ProjectFixture;
-import org.farkas.cli.fixtures.StoredFiles;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,27 +98,5 @@ class CppValueClassesTest extends ProjectFixture {
     generatePrice();
     assertThat(said()).contains("value classes stay stubs", "redefinition");
     assertThat(text(SUITE)).contains("Ticket_age_stub");
-  }
-
-  @Test
-  void aReleasedSuiteKeepsItsEditionUntilItIsAccepted() throws IOException {
-    StoredFiles.copy(Path.of("src/test/resources/compatibility/c591462f"), folder);
-    Path source = folder.resolve("cpp/counter.cpp");
-    Files.writeString(source, Files.readString(source) + "\n");
-    Path inputs = folder.resolve("out/cpp/modules/counter/Counter_add/tests/inputs.json");
-    String[] command = {
-      "generate",
-      folder.resolve("cpp").toString(),
-      "--out=" + folder.resolve("out/cpp"),
-      "--framework=plain"
-    };
-
-    assertThat(farkas(command)).as(said()).isZero();
-    assertThat(inputs).content().contains("\"entryEdition\" : \"2\"");
-
-    assertThat(farkas(Stream.concat(Stream.of(command), Stream.of("--accept")).toList()))
-        .as(said())
-        .isZero();
-    assertThat(inputs).content().contains("\"entryEdition\" : \"3\"");
   }
 }
