@@ -45,17 +45,17 @@ class OldCppCompatibilityTest extends CommandLineFixture {
       throws IOException {
     copy(release, project, output);
     Path suite = out.resolve("tests/" + name);
-    String stored = Files.readString(suite);
+    List<String> stored = tests(suite);
     int covered = targets().path("covered").asInt();
 
     assertThat(run("check", "--require=mcdc=100")).as(said()).isZero();
     assertThat(run("generate", "--budget=2s")).as(said()).isZero();
 
-    assertThat(suite).hasContent(stored);
+    assertThat(tests(suite)).isNotEmpty().isEqualTo(stored);
     assertThat(targets().path("covered").asInt()).isEqualTo(covered);
     assertThat(targets().path("infeasible").asInt()).isEqualTo(infeasible);
     assertThat(farkas("certify", out.toString())).as(said()).isZero();
-    assertThat(said()).contains(infeasible == 0 ? "no certificates" : "1 of 1");
+    assertThat(said()).contains(infeasible + " of " + infeasible);
   }
 
   @Test
@@ -136,8 +136,16 @@ class OldCppCompatibilityTest extends CommandLineFixture {
     return RecordJson.tree(out.resolve("project.json")).path("targets");
   }
 
+  /** The tests of a suite, in the spelling that 4939df9d has for the plans of stubs. */
   private static List<String> tests(Path suite) throws IOException {
-    return TEST.matcher(Files.readString(suite)).results().map(MatchResult::group).toList();
+    return TEST.matcher(Files.readString(suite))
+        .results()
+        .map(MatchResult::group)
+        .map(
+            it ->
+                it.replace("farkas_stub_plan<", "farkas_stub<")
+                    .replaceAll("\\(::(\\w+)_stub,", "($1_current,"))
+        .toList();
   }
 
   private static void replace(Path file, String from, String to) throws IOException {

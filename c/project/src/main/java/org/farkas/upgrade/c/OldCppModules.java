@@ -10,11 +10,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.RecordFile;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.committed.SuiteRecord.Fact;
+import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.delivery.CertificateFiles;
 import org.farkas.app.delivery.InputsFile;
+import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.store.CommittedModule;
 import org.farkas.app.project.store.FunctionState;
 import org.farkas.base.DiagnosticException;
@@ -25,6 +28,8 @@ import org.farkas.certificate.Certificate;
 import org.farkas.certificate.ProofHint;
 import org.farkas.certificate.json.CertificateReader;
 import org.farkas.certificate.json.ProofHintJson;
+import org.farkas.job.output.EditableFiles;
+import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.source.cpp.CppOptions;
 import org.farkas.source.language.Language;
@@ -54,16 +59,11 @@ final class OldCppModules implements Step {
 
   @Override
   public void convert(OldFolder folder) {
-    Map<String, SuiteRecord> records =
-        CommittedModule.in(folder.out()).stream()
-            .collect(Collectors.toMap(CommittedModule::name, CommittedModule::record));
+    List<CommittedModule> committed = CommittedModule.in(folder.out());
     for (Path module : oldModules(folder.out())) {
-      String name = String.valueOf(module.getFileName());
-      SuiteRecord record = records.get(name);
-      if (record != null) {
-        complete(record, module);
-        folder.store(folder.out().resolve(RecordFile.path(name)), RecordFile.text(record));
-      }
+      committed.stream()
+          .filter(it -> module.endsWith(it.name()))
+          .forEach(it -> convertCommitted(folder, it, module));
       new WithdrawnProofs(folder).of(module);
       ResultFolders.in(module).forEach(function -> putAside(folder, function));
     }
@@ -93,9 +93,14 @@ final class OldCppModules implements Step {
   }
 
   /** A record that has scenarios or proofs is newer than the results, and knows better. */
-  private static void complete(SuiteRecord record, Path module) {
+  private static void convertCommitted(OldFolder folder, CommittedModule committed, Path module) {
+    SuiteRecord record = committed.record();
     if (record.tests().allMatch(it -> it.scenario().isNull())) {
       EditionHeaders.keepStubsOfValueClasses(record.header());
+      SuiteText suite = convertSuite(folder, committed);
+      if (!record.support().isEmpty()) {
+        record = record.restamped(suite, Ownership.of(committed.text(), record));
+      }
     }
     for (SuiteRecord.Section section : record.sections()) {
       String function = section.function().name();
@@ -104,6 +109,28 @@ final class OldCppModules implements Step {
             .forEach(it -> section.add(Fact.INFEASIBLE, ProofHintJson.write(it, function)));
       }
     }
+    folder.store(folder.out().resolve(RecordFile.path(committed.name())), RecordFile.text(record));
+  }
+
+  private static SuiteText convertSuite(OldFolder folder, CommittedModule committed) {
+    EditableFiles files = new EditableFiles(folder.out(), false);
+    Map<String, String> texts = committed.text().texts();
+    texts.replaceAll((_, text) -> OldCppSuite.converted(text));
+    texts.forEach(
+        (name, text) -> {
+          String old = committed.files().getOrDefault(name, "");
+          String now = old.contains("\r\n") ? text.replace("\n", "\r\n") : text;
+          if (!text.equals(old.replace("\r\n", "\n"))) {
+            OutputFile file = Draft.file(name, now);
+            files.claim(List.of(file.path()));
+            if (files.isEdited(file.path())) {
+              folder.files().store(file); // the manifest must go on showing the edit
+            } else {
+              files.replace(file);
+            }
+          }
+        });
+    return new SuiteText(texts);
   }
 
   private static List<ProofHint> proofs(Path folder, String function) {

@@ -1,5 +1,6 @@
 package org.farkas.app.committed.text;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -81,6 +82,40 @@ final class Helpers {
                 POINTER_STUB
                     .matcher(piece.text())
                     .replaceAll(it -> names.getOrDefault(it.group(), it.group())));
+  }
+
+  /**
+   * Old tests name the variables of the C++ stubs, so a stub that is printed again keeps its own.
+   */
+  static SuiteText withStubVariablesOf(SuiteText old, SuiteText printed) {
+    Map<String, String> before = stubVariables(old);
+    if (before.isEmpty()) {
+      return printed;
+    }
+    Set<String> taken = printed.words();
+    Map<String, String> names = new HashMap<>();
+    stubVariables(printed)
+        .forEach(
+            (head, name) ->
+                Optional.ofNullable(before.get(head))
+                    .filter(it -> !taken.contains(it))
+                    .ifPresent(it -> names.put(name, it)));
+    return printed.renamed(names);
+  }
+
+  /** By the declaration of each C++ stub, the variable with its plan. */
+  private static Map<String, String> stubVariables(SuiteText suite) {
+    Map<String, String> variables = new HashMap<>();
+    for (Piece each : suite.support().filter(it -> it.tokens().is(0, "inline")).toList()) {
+      List<String> words = each.tokens().texts().toList();
+      int call = Collections.indexOfSubList(words, List.of("farkas_call", "("));
+      if (call >= 0) {
+        // The initialisers of a constructor are no part of its declaration.
+        variables.put(
+            each.key().replaceFirst("(\\) (noexcept )?): .*", "$1"), each.tokens().text(call + 2));
+      }
+    }
+    return variables;
   }
 
   private static Map<String, String> pointerStubs(SuiteText suite) {

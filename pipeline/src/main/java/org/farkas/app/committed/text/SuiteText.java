@@ -277,7 +277,7 @@ public final class SuiteText {
 
   /** A freshly printed suite with the names that a committed one has for its stubs. */
   public SuiteText numberedLike(SuiteText committed) {
-    return Helpers.numberedLike(committed, this);
+    return Helpers.withStubVariablesOf(committed, Helpers.numberedLike(committed, this));
   }
 
   /** Whether two suites differ only in layout and comments. */
