@@ -37,8 +37,7 @@ class OldCppCompatibilityTest extends CommandLineFixture {
   @CsvSource({
     "4939df9d, cpp, out/cpp, test_gauge.cpp, 1",
     "4939df9d-stubs, cpp, out, test_door.cpp, 0",
-    "c591462f, cpp, out/cpp, test_counter.cpp, 0",
-    "c591462f, invariant, out/invariant, test_steps.cpp, 1"
+    "c591462f, cpp, out/cpp, test_counter.cpp, 0"
   })
   void theTestsCountAndTheProofsAreFoundAgain(
       String release, String project, String output, String name, int infeasible)
@@ -104,26 +103,33 @@ class OldCppCompatibilityTest extends CommandLineFixture {
     assertThat(farkas("explain", out.toString(), "steps.cpp:10", "--no-certify")).isZero();
     assertThat(said()).contains("open", "earlier release").doesNotContain("infeasible");
     assertThat(farkas("certify", out.toString())).as(said()).isZero();
-    assertThat(said()).contains("cannot be checked").doesNotContain("confirmed");
+    assertThat(said()).contains("cannot be checked", "0 of 0");
     assertThat(farkas("report", out.toString(), "--format=junit")).as(said()).isZero();
     assertThat(out.resolve("report/junit.xml"))
         .content()
         .contains("<failure")
         .doesNotContain("<skipped");
+
+    assertThat(run("generate", "--budget=2s")).as(said()).isZero();
+    assertThat(farkas("certify", out.toString())).as(said()).isZero();
+    assertThat(said()).contains("1 of 1 certificate confirmed");
   }
 
   @Test
   void aTargetIsOpenIfItsOldProofCannotBeFoundAgain() throws IOException {
-    copy("c591462f", "invariant", "out/invariant");
-    // The claim is now false, but only after more iterations than a search runs.
-    replace(source.resolve("steps.cpp"), "right++;", "right += 1 + left / 4000000000u;");
+    copy("4939df9d", "cpp", "out/cpp");
+    // No prover knows what this assembly code does.
+    replace(
+        source.resolve("gauge.cpp"),
+        "if (level > 300)",
+        "int level = this->level; asm(\"addl $0, %0\" : \"+r\"(level)); if (level > 300)");
 
     assertThat(run("generate", "--budget=1s")).as(said()).isZero();
 
-    assertThat(said()).contains("could not be confirmed or found again: `left != right` true");
+    assertThat(said()).contains("could not be confirmed or found again: `level > 300` true");
     assertThat(targets().path("infeasible").asInt()).isZero();
     assertThat(targets().path("open").asInt()).isOne();
-    assertThat(out.resolve("modules/steps/walk/earlier/invariants-1.json")).exists();
+    assertThat(out.resolve("modules/gauge/plant_Gauge_check/earlier/intervals-1.json")).exists();
   }
 
   private int run(String command, String... options) {

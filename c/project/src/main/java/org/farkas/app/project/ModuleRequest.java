@@ -24,7 +24,6 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.NotModelled;
 import org.farkas.source.EntryKind;
-import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
