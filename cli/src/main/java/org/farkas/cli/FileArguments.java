@@ -9,9 +9,9 @@ import picocli.CommandLine.Parameters;
 final class FileArguments {
   @Parameters(
       arity = "0..1",
-      paramLabel = "FILE",
+      paramLabel = "PATH",
       description =
-          "A source file, a jar or a folder; for generate and measure also a"
+          "A source file, a jar or a folder; for generate, check and measure also a"
               + " compile_commands.json.")
   String file;
 
@@ -19,7 +19,7 @@ final class FileArguments {
     if (file == null) {
       throw DiagnosticException.user(
           "bad-option",
-          "Missing required parameter: 'FILE'",
+          "Missing required parameter: 'PATH'",
           "name a file or folder, or a Java class with --class");
     }
     return Values.path(file);

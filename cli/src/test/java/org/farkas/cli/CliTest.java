@@ -130,7 +130,7 @@ class CliTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "generate|Missing required parameter: 'FILE'",
+        "generate|Missing required parameter: 'PATH'",
         "generate a.c b.c|unknown option or extra argument: b.c",
         "generate a.c -O2|unknown option or extra argument: -O2",
         "generate a.c --budget 3|'3' is not a duration",

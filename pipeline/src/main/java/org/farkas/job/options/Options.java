@@ -206,8 +206,8 @@ public final class Options {
           .help(
               "The shell command that builds and runs your tests (repeatable). It runs outside the"
                   + " sandbox.",
-              "It runs with your rights in a copy of the project. The default is the test command"
-                  + " of CMake, Meson, Make, Maven or Gradle. Use 'none' with --merge.");
+              "It has your rights, and works in a copy of the project. The default is the test"
+                  + " command of CMake, Meson, Make, Maven or Gradle. Use 'none' with --merge.");
   public static final Option<Long> RUN_TIMEOUT =
       declare(
               "run-timeout",
