@@ -97,10 +97,14 @@ public final class QueuedSearch implements SearchPasses.Unit {
     this.file = file;
     this.plan = plan;
     this.running = running;
-    if (open.strategy().isDefault()) {
+    if (isSliced()) {
       open.search().start(open.strategy(), open.seeds());
     }
     update();
+  }
+
+  private boolean isSliced() {
+    return open.strategy().isDefault() && !plan.uninterrupted();
   }
 
   public OpenSearch open() {
@@ -152,7 +156,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
 
   @Override
   public boolean untried() {
-    return slices == 0 && !plan.uninterrupted() && open.strategy().isDefault() && !wanted.isEmpty();
+    return slices == 0 && isSliced() && !wanted.isEmpty();
   }
 
   @Override
@@ -162,7 +166,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
 
   @Override
   public OptionalLong fixedMillis() {
-    return plan.fixed() || !open.strategy().isDefault()
+    return plan.fixed() || !isSliced()
         ? OptionalLong.of(Math.max(1, plan.budgetMillis() - usedMillis))
         : OptionalLong.empty();
   }
@@ -183,7 +187,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
     long startMillis = budget.nowMillis();
     try (var _ = Activity.SEARCH.start()) {
       open.jvm().reopen();
-      if (open.strategy().isDefault()) {
+      if (isSliced()) {
         open.search().resume(budget, seeksTypes);
       } else {
         result = Optional.of(open.run(budget));
@@ -202,7 +206,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
   private void update() {
     ClassSearch search = open.search();
     BitSet left = search.openTargets();
-    boolean done = open.strategy().isDefault() ? search.isDone() : result.isPresent();
+    boolean done = isSliced() ? search.isDone() : result.isPresent();
     wanted = plan.goals().keySet().stream().filter(it -> !done && left.get(goal(it))).toList();
     blocked =
         wanted.stream()
@@ -313,9 +317,7 @@ public final class QueuedSearch implements SearchPasses.Unit {
   public Map<Integer, Evaluation<Candidate>> finish(Budget budget) {
     open.jvm().reopen();
     try (var _ = Activity.SEARCH.start()) {
-      return open.strategy().isDefault()
-          ? open.search().finish(budget)
-          : result.orElseGet(() -> open.run(budget));
+      return isSliced() ? open.search().finish(budget) : result.orElseGet(() -> open.run(budget));
     }
   }
 }

@@ -110,15 +110,40 @@ class TestFolderTest {
     assertThat(put(SUITE)).isEqualTo(Effect.REPLACED);
   }
 
+  /** An earlier release installed the suite of a single class with a checksum, and no record. */
+  private void installAsEarlierRelease() throws IOException {
+    change(
+        "// Farkas adds tests to this file, and keeps your edits.",
+        "// Farkas replaces this file unless you edit it. Checksum 8f1a1a3b62b52f9a");
+    Files.delete(folder.resolve("farkas/p.Tax.jsonl"));
+  }
+
+  @Test
+  void anUneditedSuiteOfAnEarlierReleaseIsReplaced() throws IOException {
+    installAsEarlierRelease();
+    change("  ", "\t");
+
+    assertThat(installed().team().hasText()).isFalse();
+    assertThat(put(NEWER)).isEqualTo(Effect.REPLACED);
+    assertThat(file).content().contains("newer").doesNotContain("Checksum");
+  }
+
   @ParameterizedTest
   @CsvSource({
-    "a b,a  b",
-    "names(),myNames()",
-    "@Test,@Test // checked",
-    "java.util.List,my.List",
-    "The assertions,My assertions"
+    "a b,a  b,false",
+    "names(),myNames(),false",
+    "@Test,@Test // checked,false",
+    "java.util.List,my.List,false",
+    "a b,a  b,true",
+    "names(),myNames(),true",
+    "@Test,@Test // checked,true",
+    "java.util.List,my.List,true",
+    "The assertions,My assertions,true"
   })
-  void anEditedSuiteIsKept(String from, String to) throws IOException {
+  void anEditedSuiteIsKept(String from, String to, boolean ofEarlierRelease) throws IOException {
+    if (ofEarlierRelease) {
+      installAsEarlierRelease();
+    }
     String edited = change(from, to);
 
     assertThat(put(NEWER)).isEqualTo(Effect.KEPT_EDITED);
