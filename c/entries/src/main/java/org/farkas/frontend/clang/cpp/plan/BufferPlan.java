@@ -5,10 +5,12 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
+import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
@@ -43,6 +45,7 @@ record BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments
   private static final String END =
       "_*(last|stop|limit)_?|(.*_|p)?end(_?(?i:doc|ptr|pos|buf|data|text|input|str|p)\\w*|_)?|.*End_?";
 
+  private static final Pattern CLASS_PARAMETER = Pattern.compile("type-parameter-0-(\\d+)");
   private static final Pattern PARAMETER =
       Pattern.compile("(const )?type-parameter-\\d+-\\d+( \\*)?");
   private static final CType BYTE = CppArgument.SELECTOR;
@@ -243,7 +246,17 @@ record BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments
     return Stream.of(Stream.of(start), shown.stream(), fields)
         .flatMap(each -> each)
         .filter(each -> !CppNames.of(each).matches(".*-parameter-[1-9].*"))
-        .flatMap(each -> pointee(each).stream())
+        .filter(each -> each.kind() == CXType_Pointer)
+        .map(each -> substituted(view, clang_getPointeeType(each)))
+        .filter(each -> each.kind() == CXType_Void || isElement(each))
         .findFirst();
+  }
+
+  /** The members of a library's view are those of its template, and name its parameters. */
+  private static CXType substituted(CXType view, CXType type) {
+    Matcher parameter = CLASS_PARAMETER.matcher(CppNames.unqualified(type));
+    return parameter.matches() && clang_Type_getNumTemplateArguments(view) > 0
+        ? CppTypes.argument(view, Integer.parseInt(parameter.group(1)))
+        : type;
   }
 }

@@ -174,7 +174,7 @@ final class StubConstructor {
       candidates.removeIf(_ -> !base);
     }
     if (base) {
-      candidates.sort(Comparator.comparingLong(each -> -given(type, each).count()));
+      candidates.sort(Comparator.comparingLong(each -> -given(each).count()));
     }
     for (AstNode constructor : candidates) {
       List<CXType> parameters = StubInstances.parameters(constructor);
@@ -193,7 +193,7 @@ final class StubConstructor {
     return "";
   }
 
-  private Stream<String> given(CXType type, AstNode constructor) {
+  private Stream<String> given(AstNode constructor) {
     List<CXType> parameters = StubInstances.parameters(constructor);
     return IntStream.range(0, parameters.size())
         .mapToObj(
