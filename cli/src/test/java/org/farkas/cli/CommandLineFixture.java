@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.jvm.JavaInput;
@@ -206,6 +208,18 @@ public abstract class CommandLineFixture {
     return Files.readString(results().resolve("tests/test_%s.c".formatted(module)));
   }
 
+  /** The text of those tests in a C suite that are named after a function. There must be one. */
+  protected String testsOf(String function) throws IOException {
+    List<String> tests =
+        Pattern.compile("(?ms)^static void test_%s(_\\w+)?\\(void\\)$.*?^}$".formatted(function))
+            .matcher(suite(function))
+            .results()
+            .map(MatchResult::group)
+            .toList();
+    assertThat(tests).as("the tests of %s", function).isNotEmpty();
+    return String.join("\n", tests);
+  }
+
   /** The items of a result that lie in the body of a function. */
   public static List<JsonNode> itemsOf(JsonNode result, String function) {
     return result
@@ -217,8 +231,17 @@ public abstract class CommandLineFixture {
 
   /** The targets that are not covered: text, outcome, verdict. */
   public static List<String> notCovered(JsonNode result) {
+    return notCoveredAmong(result.get("items"));
+  }
+
+  /** The same for the targets in the body of one function. */
+  protected List<String> notCoveredOf(String function) throws IOException {
+    return notCoveredAmong(itemsOf(result(function), function));
+  }
+
+  private static List<String> notCoveredAmong(Iterable<JsonNode> items) {
     List<String> found = new ArrayList<>();
-    for (JsonNode item : result.get("items")) {
+    for (JsonNode item : items) {
       String verdict = item.get("verdict").asText();
       if (!verdict.equals("covered")) {
         found.add(item.get("text").asText() + " " + item.get("outcome").asText() + " " + verdict);

@@ -21,9 +21,11 @@ class ProcessorAssumptionsTest extends CommandLineFixture {
         int plain(atomic_int *p) { return *p == 1 && *p == 2; }
         """,
         "--assume=no-interrupts(*)=there is one thread");
-    assertThat(result("bytes").toString()).contains("leading bit of the significand");
-    assertThat(result("weak").toString()).contains("does not fail spuriously");
-    assertThat(result("plain").toString()).doesNotContain("significand", "spuriously");
+    assertThat(itemsOf(result("bytes"), "bytes").toString())
+        .contains("leading bit of the significand");
+    assertThat(itemsOf(result("weak"), "weak").toString()).contains("does not fail spuriously");
+    assertThat(itemsOf(result("plain"), "plain").toString())
+        .doesNotContain("significand", "spuriously");
     assertThat(farkas("certify", results().toString())).as(said()).isZero();
   }
 }

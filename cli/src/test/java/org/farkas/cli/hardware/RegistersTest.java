@@ -276,7 +276,7 @@ class RegistersTest extends CommandLineFixture {
     assertThat(resultOf("send", BASE, "--range", "port=0x40010800..0x40010800"))
         .containsExactly("port == 0x1234567 true infeasible", "compared");
     assertThat(suite("send")).contains("farkas_map(0x40010800, ", "send(0x40010800");
-    assertThat(farkas("replay", results().resolve("send").toString())).as(said()).isZero();
+    assertThat(farkas("replay", functionFolder("send").toString())).as(said()).isZero();
   }
 
   /**

@@ -186,7 +186,7 @@ class VolatileExhaustionTest extends CommandLineFixture {
       }
     }
     assertThat(covered).as(String.join("\n", text)).isEqualTo(reached);
-    assertThat(farkas("replay", results().resolve("f").toString())).as(said()).isLessThan(2);
+    assertThat(farkas("replay", functionFolder("f").toString())).as(said()).isLessThan(2);
     assertThat(said()).contains("all unchanged");
   }
 }

@@ -68,7 +68,7 @@ class VolatileReadsTest extends CommandLineFixture {
     String said = said();
     JsonNode result = result(function);
     assertThat(result.get("replayMismatches")).as(said).isEmpty();
-    farkas("replay", results().resolve(function).toString());
+    farkas("replay", functionFolder(function).toString());
     assertThat(said()).contains("all unchanged");
     out.append(said);
     return notCovered(result);
@@ -146,7 +146,7 @@ class VolatileReadsTest extends CommandLineFixture {
                 """,
                 "--volatile-reads=3"))
         .containsExactly("a > 5 true infeasible", "a < 3 true infeasible");
-    assertThat(farkas("certify", results().resolve("never").toString())).as(said()).isZero();
+    assertThat(farkas("certify", functionFolder("never").toString())).as(said()).isZero();
   }
 
   @Test
@@ -300,7 +300,7 @@ class VolatileReadsTest extends CommandLineFixture {
       assertThat(test.get("inputs").has("volatile read[0]")).isEqualTo(alone);
     }
     JsonNode stored =
-        new ObjectMapper().readTree(results().resolve("twice/tests/inputs.json").toFile());
+        new ObjectMapper().readTree(functionFolder("twice").resolve("tests/inputs.json").toFile());
     assertThat(stored.get("settings").get("volatileReads").asText()).isEqualTo("2");
     assertThat(stored.toString()).contains("\"instrumented\":true");
   }
@@ -327,10 +327,10 @@ class VolatileReadsTest extends CommandLineFixture {
   @InTier(Tier.ALL)
   void storedTestsAreKeptWhereTheyCanBeRun() throws IOException {
     open("twice", TWICE, "--volatile-reads=2");
-    Path kept = Files.move(results().resolve("twice"), folder.resolve("kept"));
+    Path kept = Files.move(results(), folder.resolve("kept"));
     assertThat(open("twice", TWICE, "--volatile-reads=2", "--seeds", kept.toString())).isEmpty();
     assertThat(result("twice").get("tests").size())
-        .isEqualTo(result(folder, "kept").get("tests").size());
+        .isEqualTo(result(kept, "twice").get("tests").size());
     open("twice", TWICE, "--seeds", kept.toString());
     assertThat(said()).contains("--volatile-reads is not given");
   }

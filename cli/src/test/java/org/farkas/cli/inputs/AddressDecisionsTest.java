@@ -40,7 +40,7 @@ class AddressDecisionsTest extends CommandLineFixture {
                 strategy))
         .isLessThan(2);
     for (String unit : new String[] {"indexed", "second"}) {
-      assertThat(notCovered(result(unit))).as(said()).hasSize(2).allMatch(t -> t.endsWith("open"));
+      assertThat(notCoveredOf(unit)).as(said()).hasSize(2).allMatch(t -> t.endsWith("open"));
       assertThat(result(unit).get("replayMismatches")).as(said()).isEmpty();
     }
   }
@@ -66,7 +66,7 @@ class AddressDecisionsTest extends CommandLineFixture {
         .isLessThan(2);
     assertThat(result("choose").get("replayMismatches")).as(said()).isEmpty();
     assertThat(result("tagged").get("replayMismatches")).as(said()).isEmpty();
-    assertThat(notCovered(result("tagged"))).as(said()).isEmpty();
+    assertThat(notCoveredOf("tagged")).as(said()).isEmpty();
   }
 
   /** Only the other file includes the header that declares them. */
@@ -122,7 +122,7 @@ class AddressDecisionsTest extends CommandLineFixture {
         """,
         strategy);
     for (String unit : new String[] {"locals", "before", "behind", "globals"}) {
-      assertThat(notCovered(result(unit))).as(said()).noneMatch(t -> t.endsWith("infeasible"));
+      assertThat(notCoveredOf(unit)).as(said()).noneMatch(t -> t.endsWith("infeasible"));
       assertThat(result(unit).get("replayMismatches")).as(said()).isEmpty();
     }
   }
@@ -158,10 +158,7 @@ class AddressDecisionsTest extends CommandLineFixture {
         """,
         strategy);
     for (String unit : new String[] {"again", "twice"}) {
-      assertThat(notCovered(result(unit)))
-          .as(said())
-          .hasSize(2)
-          .noneMatch(t -> t.endsWith("infeasible"));
+      assertThat(notCoveredOf(unit)).as(said()).hasSize(2).noneMatch(t -> t.endsWith("infeasible"));
       assertThat(result(unit).get("replayMismatches")).as(said()).isEmpty();
     }
   }
@@ -191,7 +188,7 @@ class AddressDecisionsTest extends CommandLineFixture {
         "--strategy=" + strategy,
         "--with",
         other.toString());
-    assertThat(notCovered(result("named"))).as(said()).noneMatch(t -> t.endsWith("infeasible"));
+    assertThat(notCoveredOf("named")).as(said()).noneMatch(t -> t.endsWith("infeasible"));
     assertThat(result("named").get("replayMismatches")).as(said()).isEmpty();
   }
 }

@@ -3,7 +3,6 @@ package org.farkas.cli.inputs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.List;
 import org.farkas.cli.CommandLineFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
@@ -91,9 +90,7 @@ class ContainerInputsTest extends CommandLineFixture {
                 "--all"))
         .as(said())
         .isZero();
-    for (String function : List.of("member", "variable", "header", "either", "element")) {
-      assertThat(result(function).get("findings")).as(said()).isEmpty();
-    }
+    assertThat(result("member").get("findings")).as(said()).isEmpty();
   }
 
   @Test

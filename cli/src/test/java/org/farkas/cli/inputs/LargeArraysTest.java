@@ -37,7 +37,7 @@ class LargeArraysTest extends CommandLineFixture {
     assertThat(suite("fetch"))
         .contains("ram[9] = 64;", "ram[700001] = 195;", "ram[700002] = 156;")
         .hasSizeLessThan(20_000);
-    assertThat(Files.size(results().resolve("fetch/tests/inputs.json"))).isLessThan(20_000);
+    assertThat(Files.size(functionFolder("fetch").resolve("tests/inputs.json"))).isLessThan(20_000);
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
   }
 

@@ -72,9 +72,7 @@ class UnsaidArgumentsTest extends SequenceFixture {
     if (strategy.equals("portfolio")) {
       // Only the portfolio lets stubs set variables.
       assertThat(notCovered("decided")).as(said()).containsExactly("value == 5 true open");
-      assertThat(unit("decided").resolve("tests/test_decided.c"))
-          .content()
-          .contains("farkas_stub_sets(fill, ", "expect_int(result, 2)");
+      assertThat(suite("decided")).contains("farkas_stub_sets(fill, ", "expect_int(result, 2)");
     } else {
       assertThat(notCovered("decided")).as(said()).contains("hits != before true open");
     }

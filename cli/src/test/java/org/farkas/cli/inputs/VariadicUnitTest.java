@@ -257,7 +257,7 @@ class VariadicUnitTest extends SequenceFixture {
     tests(text, "one", "--variadic=int");
     assertThat(notCovered("one")).contains("value > 5 true infeasible");
     assertThat(assumptions("one")).contains("variable arguments: int (fixed by the user)");
-    assertThat(farkas("certify", unit("one").toString())).as(said()).isZero();
+    assertThat(farkas("certify", functionFolder("one").toString())).as(said()).isZero();
     assertThat(said()).contains("1 of 1 certificate confirmed");
   }
 
@@ -315,7 +315,7 @@ class VariadicUnitTest extends SequenceFixture {
     assertThat(generate(text, "--all", "--budget=20s", "--variadic=int,int,int"))
         .as(said())
         .isZero();
-    assertThat(notCovered("other")).isEmpty();
+    assertThat(units()).containsExactly("other", "sum");
     assertThat(notCovered("sum")).isEmpty();
   }
 
@@ -342,7 +342,7 @@ class VariadicUnitTest extends SequenceFixture {
 
   private List<String> assumptions(String function) throws IOException {
     List<String> found = new ArrayList<>();
-    for (JsonNode item : result(function).get("items")) {
+    for (JsonNode item : itemsOf(result(function), function)) {
       item.path("assumptions").forEach(assumption -> found.add(assumption.asText()));
     }
     return found;

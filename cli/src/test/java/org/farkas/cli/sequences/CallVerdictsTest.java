@@ -24,12 +24,12 @@ class CallVerdictsTest extends SequenceFixture {
     assertThat(text)
         .contains("bound: no sequence of at most 3 calls reaches it (certificate ")
         .contains("-of-3-calls); more calls, or other code between the calls, may reach it");
-    try (var certificates = Files.list(unit("debounce").resolve("certificates"))) {
+    try (var certificates = Files.list(functionFolder("debounce").resolve("certificates"))) {
       String certificate = Files.readString(certificates.toList().getFirst());
       assertThat(certificate)
           .contains("\"calls\" : 3", "\"CALLS\"", "at most 3 calls of debounce with nothing");
     }
-    assertThat(farkas(List.of("certify", unit("debounce").toString()))).isZero();
+    assertThat(farkas(List.of("certify", functionFolder("debounce").toString()))).isZero();
     assertThat(out.toString())
         .contains("confirmed by z3", "\n  at most 3 consecutive calls of debounce");
   }
@@ -39,7 +39,7 @@ class CallVerdictsTest extends SequenceFixture {
     assertThat(tests(DEBOUNCE, "debounce", "--strategy=explore")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("debounce")).containsExactly("++count >= 4 true open");
     assertThat(out.toString()).contains("one call, starting as initialised");
-    assertThat(unit("debounce").resolve("certificates")).doesNotExist();
+    assertThat(functionFolder("debounce").resolve("certificates")).doesNotExist();
   }
 
   @Test
@@ -61,7 +61,7 @@ class CallVerdictsTest extends SequenceFixture {
     assertThat(out.toString()).doesNotContain("at most 3 calls", "at most 3 consecutive calls");
     assertThat(lengths("tick").getFirst()).isLessThanOrEqualTo(3);
     checkedSuite("tick");
-    assertThat(farkas(List.of("certify", unit("tick").toString()))).isZero();
+    assertThat(farkas(List.of("certify", functionFolder("tick").toString()))).isZero();
   }
 
   @Test
@@ -107,7 +107,9 @@ class CallVerdictsTest extends SequenceFixture {
       checkedSuite("add");
       tests(text, "add", option, "--calls=3");
       assertThat(notCovered("add")).as(option).containsExactly("x > 9 true infeasible");
-      assertThat(farkas(List.of("certify", unit("add").toString()))).as(out.toString()).isZero();
+      assertThat(farkas(List.of("certify", functionFolder("add").toString())))
+          .as(out.toString())
+          .isZero();
     }
   }
 
@@ -138,7 +140,7 @@ class CallVerdictsTest extends SequenceFixture {
             + " else level = 0; return 0; }";
     assertThat(tests(text, "step", "--globals=initial", "--calls=2")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("step")).containsExactly("level == 1 true open");
-    assertThat(farkas(List.of("certify", unit("step").toString()))).as(said()).isZero();
+    assertThat(farkas(List.of("certify", functionFolder("step").toString()))).as(said()).isZero();
     assertThat(out.toString())
         .containsIgnoringWhitespaces(
             "with static locals and file-scope variables at their initial values");
@@ -165,7 +167,7 @@ class CallVerdictsTest extends SequenceFixture {
         .containsExactly("p && p == kept true open", "calls++ == 9 true open");
     assertThat(said().replaceAll("\\s+", " "))
         .contains("more calls, or other code between the calls, may reach it");
-    try (var certificates = Files.list(unit("made").resolve("certificates"))) {
+    try (var certificates = Files.list(functionFolder("made").resolve("certificates"))) {
       assertThat(Files.readString(certificates.toList().getFirst()))
           .contains("with nothing in between, all arguments made before the first");
     }

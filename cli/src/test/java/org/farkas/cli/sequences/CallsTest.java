@@ -223,7 +223,7 @@ class CallsTest extends SequenceFixture {
     tests(text, "note", "--calls=3");
     JsonNode finding = result("note").at("/findings/0");
     assertThat(finding.get("message").asText()).contains("table");
-    String suite = Files.readString(unit("note").resolve("tests/findings_note.c"));
+    String suite = Files.readString(results().resolve("tests/findings_unit.c"));
     assertThat(suite).contains("result_3 = note(", "Finding: ");
   }
 

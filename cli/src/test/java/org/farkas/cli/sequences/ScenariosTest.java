@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Each stored test has its calls and values in the names of the source. */
 class ScenariosTest extends CommandLineFixture {
   private List<JsonNode> scenarios(String function) throws IOException {
-    Path file = results().resolve(function).resolve("tests/inputs.json");
+    Path file = functionFolder(function).resolve("tests/inputs.json");
     return StoredJson.mapper()
         .readTree(file.toFile())
         .get("tests")

@@ -60,8 +60,8 @@ class EnvironmentTest extends CommandLineFixture {
                 }
                 """))
         .isEmpty();
-    assertThat(suite("password")).contains("farkas_standard_input(\"sesame\");");
-    assertThat(suite("words")).contains("farkas_standard_input(\"");
+    assertThat(testsOf("password")).contains("farkas_standard_input(\"sesame\");");
+    assertThat(testsOf("words")).contains("farkas_standard_input(\"");
   }
 
   @Test
@@ -93,8 +93,8 @@ class EnvironmentTest extends CommandLineFixture {
                 }
                 """))
         .containsExactly("both: fscanf(f, \"%d\", &b) == 2 true open");
-    assertThat(suite("parse")).doesNotContain("farkas_standard_input");
-    assertThat(suite("both")).contains("farkas_standard_input(\"5!\");");
+    assertThat(testsOf("parse")).doesNotContain("farkas_standard_input");
+    assertThat(testsOf("both")).contains("farkas_standard_input(\"5!\");");
   }
 
   @Test
@@ -117,7 +117,7 @@ class EnvironmentTest extends CommandLineFixture {
                 """))
         .as(said())
         .isEmpty();
-    assertThat(farkas("replay", results().resolve("main").toString())).as(said()).isZero();
+    assertThat(farkas("replay", functionFolder("main").toString())).as(said()).isZero();
   }
 
   @Test

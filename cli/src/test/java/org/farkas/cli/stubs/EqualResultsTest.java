@@ -76,11 +76,11 @@ class EqualResultsTest extends CommandLineFixture {
         "--all",
         "--criterion",
         "branch");
-    assertThat(notCovered(result("bad")))
-        .containsExactly("counting(x) == counting(x) true infeasible");
-    assertThat(result("bad").toString()).contains("implementation of counting: is called wherever");
-    assertThat(notCovered(result("good"))).containsExactly("twice(x) != twice(x) true infeasible");
-    assertThat(result("good").toString()).doesNotContain("is called wherever");
+    assertThat(notCoveredOf("bad")).containsExactly("counting(x) == counting(x) true infeasible");
+    assertThat(itemsOf(result("bad"), "bad").toString())
+        .contains("implementation of counting: is called wherever");
+    assertThat(notCoveredOf("good")).containsExactly("twice(x) != twice(x) true infeasible");
+    assertThat(itemsOf(result("good"), "good").toString()).doesNotContain("is called wherever");
   }
 
   @ParameterizedTest

@@ -286,7 +286,7 @@ class FaithfulStubsTest extends CommandLineFixture {
     missing.addAll(notInSuite(result("f")));
     assertThat(missing).as(said()).isEmpty();
     assertThat(result("f").get("findings")).as(said()).isEmpty();
-    assertThat(SanitizedRun.failureOf(results().resolve("f"), folder)).isEmpty();
-    assertThat(farkas("replay", results().resolve("f").toString())).as(said()).isZero();
+    assertThat(SanitizedRun.failureOf(functionFolder("f").getParent(), folder)).isEmpty();
+    assertThat(farkas("replay", functionFolder("f").toString())).as(said()).isZero();
   }
 }

@@ -21,11 +21,7 @@ class FilesTest extends CommandLineFixture {
   /** The targets that are not covered; stored tests must do the same when they are run again. */
   private List<String> notCoveredAndReplayed(String text, String... options) throws IOException {
     List<String> found = notCoveredIn(text, options);
-    for (String unit : units()) {
-      if (!result(unit).get("tests").isEmpty()) {
-        assertThat(farkas("replay", results().resolve(unit).toString())).as(said()).isZero();
-      }
-    }
+    assertThat(farkas("replay", results().toString())).as(said()).isZero();
     return found;
   }
 
@@ -141,8 +137,8 @@ class FilesTest extends CommandLineFixture {
                 }
                 """))
         .containsExactly("next: feof(r->in) false open");
-    assertThat(suite("header")).contains("FILE *in = farkas_file(\"P5");
-    assertThat(suite("input_too"))
+    assertThat(testsOf("header")).contains("FILE *in = farkas_file(\"P5");
+    assertThat(testsOf("input_too"))
         .contains("FILE *f = farkas_file(\"b\");", "farkas_standard_input(\"a\");");
   }
 
@@ -187,7 +183,7 @@ class FilesTest extends CommandLineFixture {
             "dead: fgetc(f) != c true infeasible",
             "opened: feof(f) true infeasible",
             "writes: v > 5 && v < 3 true infeasible");
-    assertThat(result("dead").toString()).doesNotContain("stub effects");
+    assertThat(itemsOf(result("dead"), "dead").toString()).doesNotContain("stub effects");
   }
 
   @Test
@@ -285,10 +281,18 @@ class FilesTest extends CommandLineFixture {
         .contains("a stream is used after it was closed");
   }
 
-  /** The lines at which a unit uses a closed stream. */
-  private List<String> usesOfClosedStreams(String unit) throws IOException {
+  /** Why the targets of a function are open. */
+  private String reasons(String function) throws IOException {
+    return itemsOf(result(function), function).stream()
+        .map(it -> it.get("reason"))
+        .toList()
+        .toString();
+  }
+
+  /** The lines at which the file uses a closed stream. It must have no other finding. */
+  private List<String> usesOfClosedStreams() throws IOException {
     List<String> lines = new ArrayList<>();
-    for (JsonNode finding : result(unit).get("findings")) {
+    for (JsonNode finding : result("modules/unit").get("findings")) {
       assertThat(finding.get("message").asText()).isEqualTo("a stream is used after it was closed");
       lines.add(finding.get("line").asText());
     }
@@ -332,9 +336,8 @@ class FilesTest extends CommandLineFixture {
                 """,
                 "--criterion", "branch"))
         .isEmpty();
-    assertThat(usesOfClosedStreams("given")).containsExactly("5", "6");
-    assertThat(usesOfClosedStreams("written")).containsExactly("14", "15", "16", "17", "18");
-    assertThat(usesOfClosedStreams("standard")).containsExactly("24", "25");
+    assertThat(usesOfClosedStreams())
+        .containsExactly("5", "6", "14", "15", "16", "17", "18", "24", "25");
   }
 
   @Test
@@ -361,8 +364,8 @@ class FilesTest extends CommandLineFixture {
                 "--criterion",
                 "branch"))
         .isEmpty();
-    assertThat(usesOfClosedStreams("again")).isEmpty();
-    assertThat(usesOfClosedStreams("one_of_two")).containsExactly("10");
+
+    assertThat(usesOfClosedStreams()).containsExactly("10");
   }
 
   @Test
@@ -450,13 +453,10 @@ class FilesTest extends CommandLineFixture {
                 """,
                 "--criterion", "branch", "--strategy", "explore"))
         .contains("no_way: v > 3 && v < 2 true infeasible", "one: errno == EIO true open");
-    assertThat(result("one").findValuesAsText("reason").toString())
-        .contains("the result of errno after fgetc()");
-    assertThat(result("several").findValuesAsText("reason").toString())
-        .contains("the result of errno after fscanf()");
-    assertThat(result("copy").findValuesAsText("reason").toString())
-        .contains("the result of errno after strdup()");
-    farkas("certify", results().resolve("no_way").toString());
+    assertThat(reasons("one")).contains("the result of errno after fgetc()");
+    assertThat(reasons("several")).contains("the result of errno after fscanf()");
+    assertThat(reasons("copy")).contains("the result of errno after strdup()");
+    farkas("certify", functionFolder("no_way").toString());
     assertThat(said()).contains("1 of 1 certificate confirmed");
   }
 
@@ -479,12 +479,13 @@ class FilesTest extends CommandLineFixture {
                 "--criterion",
                 "statement"))
         .isEmpty();
-    assertThat(result("late").get("tests").get(0).get("fault").asText())
+    assertThat(result("late").get("tests").findValuesAsText("fault").getFirst())
         .startsWith("a stream is used after it was closed (")
         .endsWith("unit.c:4:10)");
-    assertThat(usesOfClosedStreams("late")).containsExactly("4");
-    assertThat(result("unchecked").get("findings").findValuesAsText("message"))
-        .containsExactly("null pointer dereference");
+    assertThat(result("late").get("findings"))
+        .extracting(it -> it.get("line") + " " + it.get("message").asText())
+        .containsExactlyInAnyOrder(
+            "4 a stream is used after it was closed", "8 null pointer dereference");
     assertThat(result("unchecked").get("requiredPreconditions").toString()).doesNotContain("fopen");
     generate(
         "#include <stdio.h>\nint late(FILE *f) { fclose(f); return fgetc(f); }",

@@ -27,8 +27,8 @@ class HiddenEffectsTest extends CommandLineFixture {
         }
         """;
     generate(text, "--all", "--budget", "5s");
-    assertThat(notCovered(result("known"))).containsExactly("c true open");
-    assertThat(notCovered(result("room"))).contains("n == 6 true open");
+    assertThat(notCoveredOf("known")).containsExactly("c true open");
+    assertThat(notCoveredOf("room")).contains("n == 6 true open");
     assertThat(said()).doesNotContain("mismatch");
   }
 
@@ -42,8 +42,8 @@ class HiddenEffectsTest extends CommandLineFixture {
         int chosen(int v) { int n = 0; printf(v ? "abc%n" : "a%n", &n); if (n == 3) return 1; return 0; }
         """;
     generate(text, "--all", "--budget", "3s");
-    assertThat(notCovered(result("given"))).contains("n == 3 true open");
-    assertThat(notCovered(result("chosen"))).contains("n == 3 true open");
+    assertThat(notCoveredOf("given")).contains("n == 3 true open");
+    assertThat(notCoveredOf("chosen")).contains("n == 3 true open");
   }
 
   @Test
@@ -59,9 +59,9 @@ class HiddenEffectsTest extends CommandLineFixture {
         int gone(void) { char *a = getenv("A"); environ = 0; return a && !getenv("A") ? 1 : 0; }
         """;
     generate(text, "--all", "--budget", "10s");
-    assertThat(notCovered(result("ended"))).containsExactly("feof(stdin) true open");
-    assertThat(result("ended").toString()).contains("local-effects(skip_line)");
-    assertThat(notCovered(result("gone"))).isNotEmpty().allMatch(each -> each.endsWith(" open"));
+    assertThat(notCoveredOf("ended")).containsExactly("feof(stdin) true open");
+    assertThat(itemsOf(result("ended"), "ended").toString()).contains("local-effects(skip_line)");
+    assertThat(notCoveredOf("gone")).isNotEmpty().allMatch(each -> each.endsWith(" open"));
   }
 
   @Test
@@ -75,8 +75,8 @@ class HiddenEffectsTest extends CommandLineFixture {
         int sign(double x) { signgam = 0; lgamma(x); return signgam ? 1 : 0; }
         """;
     generate(text, "--all", "--budget", "3s");
-    assertThat(notCovered(result("moved"))).contains("optind > 1 true open");
-    assertThat(notCovered(result("sign"))).contains("signgam true open");
+    assertThat(notCoveredOf("moved")).contains("optind > 1 true open");
+    assertThat(notCoveredOf("sign")).contains("signgam true open");
   }
 
   @Test
@@ -102,7 +102,7 @@ class HiddenEffectsTest extends CommandLineFixture {
         }
         """;
     generate(text, "--all", "--budget", "3s", "--strategy", strategy);
-    assertThat(notCovered(result("f")))
+    assertThat(notCoveredOf("f"))
         .containsExactlyInAnyOrder("x == y true open", "x == y false open");
   }
 }

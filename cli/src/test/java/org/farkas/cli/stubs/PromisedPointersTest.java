@@ -78,7 +78,6 @@ class PromisedPointersTest extends CommandLineFixture {
             "all: p == NULL true infeasible",
             "array: a == NULL true infeasible",
             "calls: !q true infeasible",
-            "constant: n > 5 false open",
             "inner: !p true infeasible",
             "one: !p true infeasible",
             "parameter: !p true infeasible",

@@ -77,7 +77,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
     assertThat(notCoveredIn(ALLOCATOR, "--strategy", strategy))
         .as(said())
         .containsExactly("single: ++list->length > 0 false open");
-    assertThat(farkas("replay", results().resolve("single").toString())).as(said()).isZero();
+    assertThat(farkas("replay", functionFolder("single").toString())).as(said()).isZero();
   }
 
   @ParameterizedTest
@@ -85,7 +85,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
   @Sampled(every = 3)
   void textsAndArraysThatAreReturnedGrow(String strategy) throws IOException {
     assertThat(notCoveredIn(TEXTS, "--strategy", strategy)).as(said()).isEmpty();
-    assertThat(farkas("replay", results().resolve("second").toString())).as(said()).isZero();
+    assertThat(farkas("replay", functionFolder("second").toString())).as(said()).isZero();
   }
 
   @Test

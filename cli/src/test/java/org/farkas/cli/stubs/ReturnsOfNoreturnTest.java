@@ -31,9 +31,10 @@ class ReturnsOfNoreturnTest extends CommandLineFixture {
     assertThat(notCoveredIn(UNITS, "--strategy", strategy, "--criterion", "branch"))
         .as(said())
         .containsExactly("through: x == 2 true infeasible");
-    for (String unit : new String[] {"calls", "through", "unit"}) {
-      assertThat(result(unit).get("findings").toString()).as(unit).contains("unreachable");
-    }
-    assertThat(farkas("certify", results().resolve("through").toString())).as(said()).isZero();
+    assertThat(result("unit").get("findings"))
+        .filteredOn(it -> it.toString().contains("unreachable"))
+        .extracting(it -> it.get("line").asInt())
+        .containsExactlyInAnyOrder(2, 3, 6);
+    assertThat(farkas("certify", functionFolder("through").toString())).as(said()).isZero();
   }
 }

@@ -34,7 +34,7 @@ class StubArgumentsTest extends CommandLineFixture {
 
   private int built(String source) throws IOException, InterruptedException {
     Files.writeString(folder.resolve("unit.c"), source);
-    assertThat(run(List.of("gcc", "-ffp-contract=off", "-o", "program", "test_deliver.c", "-lm")))
+    assertThat(run(List.of("gcc", "-ffp-contract=off", "-o", "program", "test_unit.c", "-lm")))
         .isZero();
     return run(List.of("./program"));
   }
@@ -42,7 +42,7 @@ class StubArgumentsTest extends CommandLineFixture {
   private int run(List<String> command) throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(command)
-            .directory(folder.resolve("out/deliver/tests").toFile())
+            .directory(folder.resolve("out/tests").toFile())
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("log.txt").toFile())
             .start();

@@ -258,9 +258,9 @@ class StubBuffersTest extends CommandLineFixture {
         }
         """;
     assertThat(notCoveredIn(text)).as(said()).isEmpty();
-    Path tests = results().resolve("f/tests");
+    Path tests = results().resolve("tests");
     assertThat(
-            run(tests, "gcc", "-fsanitize=address", "-o", "checked", "test_f.c")
+            run(tests, "gcc", "-fsanitize=address", "-o", "checked", "test_unit.c")
                 + run(tests, "./checked"))
         .doesNotContain("AddressSanitizer", "not ok");
   }

@@ -53,7 +53,7 @@ class StubOutputsTest extends CommandLineFixture {
     assertThat(generate(text, "--function", "f", "--budget", "5s")).as(said()).isZero();
 
     assertThat(notInSuite(result("f"))).as(said()).isEmpty();
-    assertThat(SanitizedRun.failureOf(results().resolve("f"), folder)).isEmpty();
+    assertThat(SanitizedRun.failureOf(functionFolder("f").getParent(), folder)).isEmpty();
   }
 
   @Test
@@ -70,6 +70,6 @@ class StubOutputsTest extends CommandLineFixture {
 
     assertThat(notInSuite(result("f"))).containsExactly("query(id, &slot, 0) != 0 false");
     assertThat(said()).contains("a read of memory that the stub of query() does not write");
-    assertThat(SanitizedRun.failureOf(results().resolve("f"), folder)).isEmpty();
+    assertThat(SanitizedRun.failureOf(functionFolder("f").getParent(), folder)).isEmpty();
   }
 }

@@ -75,11 +75,13 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
   @Test
   void thatNobodyReplacesThemIsAnAssumption() throws IOException {
     generate(REPLACEABLE, "--all", "--budget", "5s", "--criterion", "branch");
-    assertThat(notCovered(result("use")))
+    assertThat(notCoveredOf("use"))
         .containsExactly("handler(a) == 7 true open", "limit == 6 true open");
-    assertThat(result("use").toString())
+    assertThat(itemsOf(result("use"), "use").toString())
         .contains("dead only if", "not-overridden(handler)", "not-overridden(limit)");
-    assertThat(result("apart").toString()).contains("infeasible").doesNotContain("weak");
+    assertThat(itemsOf(result("apart"), "apart").toString())
+        .contains("infeasible")
+        .doesNotContain("weak");
   }
 
   private static final String ALIASED =
@@ -103,12 +105,13 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
         "--criterion",
         "branch");
     for (String unit : List.of("use", "listed")) {
-      assertThat(result(unit).toString())
+      assertThat(itemsOf(result(unit), unit).toString())
           .contains("not-overridden(other_name)")
           .doesNotContain("dead only if");
     }
     assertThat(farkas("certify", results().toString())).as(said()).isZero();
-    Path certificate = Files.list(results().resolve("use/certificates")).findFirst().orElseThrow();
+    Path certificate =
+        Files.list(functionFolder("use").resolve("certificates")).findFirst().orElseThrow();
     ObjectNode edited = (ObjectNode) new ObjectMapper().readTree(certificate.toFile());
     ArrayNode assumptions = (ArrayNode) edited.get("assumptions");
     for (int i = assumptions.size() - 1; i >= 0; i--) {
@@ -117,7 +120,7 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
       }
     }
     Files.writeString(certificate, edited.toString());
-    assertThat(farkas("certify", results().resolve("use").toString())).isNotZero();
+    assertThat(farkas("certify", functionFolder("use").toString())).isNotZero();
   }
 
   @Test
@@ -135,9 +138,9 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
         "branch",
         "--with",
         folder.resolve("other.c").toString());
-    assertThat(notCovered(result("use"))).containsExactly("limit == 6 false infeasible");
-    assertThat(result("use").toString()).doesNotContain("weak");
-    assertThat(notCovered(result("listed"))).isEmpty();
+    assertThat(notCoveredOf("use")).containsExactly("limit == 6 false infeasible");
+    assertThat(itemsOf(result("use"), "use").toString()).doesNotContain("weak");
+    assertThat(notCoveredOf("listed")).isEmpty();
   }
 
   @Test

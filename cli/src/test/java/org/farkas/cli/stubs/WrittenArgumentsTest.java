@@ -53,15 +53,15 @@ class WrittenArgumentsTest extends CommandLineFixture {
         .isEmpty();
     assertThat(suite("pointer")).contains("struct packet *to_out;").contains(".writes_out = 1");
     assertThat(suite("structure")).contains("struct message to_out;");
-    assertThat(warnings("structure")).isEmpty();
+    assertThat(warnings()).isEmpty();
   }
 
   /** What an optimising compiler says of a suite, which holds functions that pass other things. */
-  private String warnings(String unit) throws IOException {
+  private String warnings() throws IOException {
     Path log = folder.resolve("warnings.txt");
     Process compiler =
-        new ProcessBuilder("gcc", "-O2", "-Wall", "-c", "-o", "/dev/null", "test_" + unit + ".c")
-            .directory(results().resolve(unit).resolve("tests").toFile())
+        new ProcessBuilder("gcc", "-O2", "-Wall", "-c", "-o", "/dev/null", "test_unit.c")
+            .directory(results().resolve("tests").toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
@@ -102,7 +102,7 @@ class WrittenArgumentsTest extends CommandLineFixture {
         .as(said())
         .containsExactlyInAnyOrder(
             "behind: m.packet true open", "behind: m.kind > 3 && m.kind < 2 true infeasible");
-    assertThat(farkas("certify", results().resolve("behind").toString())).as(said()).isZero();
+    assertThat(farkas("certify", functionFolder("behind").toString())).as(said()).isZero();
   }
 
   /** A call from another file may pass anything. */
