@@ -336,7 +336,7 @@ public final class CertifyJob {
     }
 
     Optional<StoredResult.Item> killed =
-        ResultReader.read(stored.folder())
+        ResultReader.read(stored.folder().getParent())
             .flatMap(result -> StoredVerdicts.killed(result, certificate));
     if (killed.isPresent()) {
       return new CertifyResult.Refused(

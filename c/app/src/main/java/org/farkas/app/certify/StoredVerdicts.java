@@ -3,6 +3,7 @@ package org.farkas.app.certify;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.certificate.Certificate;
+import org.farkas.criteria.Contradiction;
 import org.farkas.criteria.PairTarget;
 import org.farkas.report.json.StoredResult;
 
@@ -22,11 +23,14 @@ final class StoredVerdicts {
   }
 
   /**
-   * A mutant that the certificate claims to be equivalent, although a test of its unit kills it.
+   * A mutant that the certificate claims to be equivalent for all calls, although a test of its
+   * module kills it. Tests of other functions may go beyond a proof about a helper.
    */
   static Optional<StoredResult.Item> killed(StoredResult result, Certificate certificate) {
     return result.items().stream()
         .filter(item -> isMutant(item) && !item.tests().isEmpty())
+        .filter(item -> item.function().equals(Optional.of(certificate.function())))
+        .filter(_ -> Contradiction.holdsForAllCalls(certificate.assumptions()))
         .filter(item -> certificate.claims().stream().anyMatch(claim -> isAbout(claim, item)))
         .findFirst();
   }
