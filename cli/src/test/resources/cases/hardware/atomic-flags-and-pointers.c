@@ -1,6 +1,5 @@
 // Flags and pointers are varied.
 // options: --budget 10s
-// stage: suite
 // tier: all
 
 #include <stdatomic.h>

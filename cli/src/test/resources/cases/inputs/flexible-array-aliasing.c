@@ -1,7 +1,6 @@
 // Other pointers may lead to their elements. C11 6.5p7: the elements are of their own type, and
 // any pointer to it may lead there.
 // options: --budget 10s
-// stage: suite
 
 struct table { char n; short kind; int v[]; };
 int write(struct table *t, int *p) {

@@ -1,6 +1,5 @@
 // Functions without source return them.
 // options: --budget 10s --criterion branch
-// stage: suite
 
 #include <stdlib.h>
 struct words { unsigned char n; unsigned w[]; };

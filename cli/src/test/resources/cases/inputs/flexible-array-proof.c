@@ -1,6 +1,5 @@
 // What they can never hold is proved.
 // options: --budget 10s --criterion branch
-// stage: suite
 
 struct table { unsigned char n; short kind; int v[]; };
 // infeasible in greatest: m < 0 true

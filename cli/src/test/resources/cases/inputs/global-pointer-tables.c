@@ -1,6 +1,5 @@
 // Tables at file scope.
 // options: --budget 10s --criterion branch
-// stage: suite
 
 static int *table[2][2];
 int cell(void) {

@@ -1,6 +1,5 @@
 // Tables behind pointers.
 // options: --budget 10s --criterion branch
-// stage: suite
 
 int cells(int *(*pa)[2]) {
   if (pa && (*pa)[1] && *(*pa)[1] == 6) return 2;

@@ -1,6 +1,5 @@
 // Reads see earlier writes fills and copies.
 // options: --budget 10s --criterion branch
-// stage: suite
 // tier: all
 
 #include <string.h>

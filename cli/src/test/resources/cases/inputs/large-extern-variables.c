@@ -1,7 +1,6 @@
 // Ones of other files are inputs. Behind the first elements of the array, pointers have no
 // objects, and those behind it do.
 // options: --budget 10s --criterion branch
-// stage: suite
 // tier: all
 
 struct entry { int kind; unsigned char data[160]; struct entry *next; };

@@ -1,6 +1,5 @@
 // A variable length array has hundreds of structures.
 // options: --budget 10s --criterion branch
-// stage: suite
 // tier: all
 
 struct point { long x, y, z; };

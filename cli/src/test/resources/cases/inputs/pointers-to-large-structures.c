@@ -1,7 +1,6 @@
 // Structures that lead to large ones have room. Where there is no room for all that could lie
 // behind pointers, the nearer has it.
 // options: --budget 10s --criterion branch
-// stage: suite
 // tier: all
 
 struct state { struct state *dictionary; unsigned table[4096]; int offset; };

@@ -1,6 +1,5 @@
 // Bits are not written through members of which they are no values.
 // options: --budget 10s
-// stage: suite
 
 union wide { long double d; unsigned long long w[2]; };
 union deep { struct { long double d[1]; } s; unsigned long long w[2]; };

@@ -1,6 +1,5 @@
 // Whatever leads to functions may lead to such that take them.
 // options: --budget 10s --criterion branch
-// stage: suite
 // tier: all
 
 typedef void visit(int n, int m[n][n]);

@@ -1,6 +1,5 @@
 // Sequences of calls get them.
 // options: --budget 10s --calls 2
-// stage: suite
 
 static int last;
 int step(int n, int m[n][n]) {

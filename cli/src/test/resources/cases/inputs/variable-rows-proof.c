@@ -1,7 +1,6 @@
 // What no elements reach is infeasible. The call gets flat memory, and a loop over all rows sees
 // just that.
 // options: --budget 10s --criterion branch
-// stage: suite
 // then: certify
 // tier: all
 

@@ -1,6 +1,6 @@
 // Types keep their alignment.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 
 struct cell { _Alignas(64) int v; };
 // open in f: (__UINTPTR_TYPE__)p & 63 true

@@ -1,6 +1,6 @@
 // Variables of other files may be declared in functions only.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 
 int f(int a) {
   extern volatile int level;

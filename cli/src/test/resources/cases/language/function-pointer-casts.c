@@ -1,6 +1,6 @@
 // Functions may become pointers to other functions.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 
 int (*j(int x))(int) {
   if (x == 3) return (int (*)(int))0;

@@ -1,6 +1,6 @@
 // Functions may be named in dead code only. Compilers drop such code, and the function with it.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 
 struct event { void (*handler)(struct event *); int n; };
 void logged(struct event *);

@@ -1,6 +1,5 @@
 // Nothing is proved of inexact functions.
 // options: --budget 10s
-// stage: suite
 
 #include <math.h>
 // open in f: sinl(x) > 2 true

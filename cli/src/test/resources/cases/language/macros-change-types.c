@@ -1,6 +1,6 @@
 // Macros may change types.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 // tier: all
 
 #define int long

@@ -1,6 +1,6 @@
 // Macros may hide keywords.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 
 #define int long
 #define static

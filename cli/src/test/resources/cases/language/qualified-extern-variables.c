@@ -1,7 +1,7 @@
 // Such variables may lead to qualified objects. Compilers refuse two declarations of which only
 // one has such a qualifier.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 // tier: all
 
 struct device { int state; struct device *next; };

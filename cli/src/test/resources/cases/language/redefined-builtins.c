@@ -1,6 +1,6 @@
 // Files may define what the compiler knows. Firmware and test doubles have their own.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 // tier: all
 
 typedef __SIZE_TYPE__ size;

@@ -1,6 +1,5 @@
 // What depends on the run is no obstacle and proves nothing.
 // options: --budget 10s
-// stage: suite
 
 void *caller;
 unsigned long long stamp;

@@ -1,6 +1,6 @@
 // Files may include themselves.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 
 #ifndef PASS
 #define PASS 1

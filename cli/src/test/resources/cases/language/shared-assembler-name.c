@@ -1,6 +1,6 @@
 // Variables may share a name for the assembler.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 
 int one __asm__("shared") = 1;
 extern int two __asm__("shared");

@@ -1,6 +1,6 @@
 // Functions may be called as what programs start with.
 // options: --budget 10s
-// stage: mutants
+// strengthen: on
 
 static inline void reset(void) {
   extern void _start(void) __attribute__((noreturn));

@@ -1,6 +1,6 @@
 // Variables may have aliases.
 // options: --budget 10s --criterion branch
-// stage: mutants
+// strengthen: on
 
 int real(int a) { return a > 3 ? 1 : 2; }
 int other(int a) __attribute__((alias("real")));

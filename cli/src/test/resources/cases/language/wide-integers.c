@@ -1,6 +1,6 @@
 // Integers may be wider than a long. Inputs, results of stubs, constants, bit-fields.
 // options: --budget 10s --criterion mcdc
-// stage: mutants
+// strengthen: on
 // tier: all
 
 typedef __int128 wide;

@@ -1,6 +1,6 @@
 // A const pointer may point to its own structure.
 // options: --budget 10s
-// stage: mutants
+// strengthen: on
 // tier: all
 
 struct node { union { char c; long l; } u; struct node *const next; };

@@ -1,6 +1,5 @@
 // Strings switches and crashing candidates have distances.
 // options: --strategy evolve --not-null s --budget 5s
-// stage: suite
 // tier: all
 
 #include <string.h>

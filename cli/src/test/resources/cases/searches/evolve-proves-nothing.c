@@ -1,6 +1,5 @@
 // A failed search proves nothing.
 // options: --strategy evolve --budget 200ms
-// stage: suite
 // tier: all
 
 // open in f: c * c == 2 true

@@ -1,6 +1,5 @@
 // What the environment may do after the program touched it is never ruled out.
 // options: --budget 10s --criterion branch
-// stage: suite
 // tier: all
 
 #include <stdio.h>

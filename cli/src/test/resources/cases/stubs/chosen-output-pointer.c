@@ -1,7 +1,6 @@
 // A pointer to a place that the inputs choose is followed. The place may be one of many: then
 // nothing is known of any of them, but the run goes on.
 // options: --budget 10s
-// stage: suite
 
 int next(unsigned char **at, unsigned char *end);
 int walk(unsigned char *text, unsigned n) {

@@ -1,6 +1,5 @@
 // Formatted text is followed.
 // options: --budget 10s
-// stage: suite
 
 #include <stdio.h>
 #include <string.h>

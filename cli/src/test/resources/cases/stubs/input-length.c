@@ -1,6 +1,5 @@
 // No proof rests on how much input there is nor on what the system may do.
 // options: --budget 10s
-// stage: suite
 // tier: all
 
 #include <stdio.h>

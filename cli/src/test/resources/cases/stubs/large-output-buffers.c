@@ -1,7 +1,6 @@
 // Large buffers and flexible arrays are filled. Large buffers, loops that come to no end, and
 // structures with a flexible array.
 // options: --criterion branch --budget 40s
-// stage: suite
 // tier: all
 
 #include <stddef.h>

@@ -1,6 +1,5 @@
 // A library call on a part does not end the path.
 // options: --budget 10s --strategy explore
-// stage: suite
 
 #include <pthread.h>
 struct node { struct node *next; pthread_mutex_t lock; };

@@ -1,6 +1,5 @@
 // Integers of the library are inputs.
 // options: --budget 10s
-// stage: suite
 
 #include <time.h>
 #include <unistd.h>

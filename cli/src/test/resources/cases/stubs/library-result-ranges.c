@@ -1,6 +1,5 @@
 // Numbers from the library are what it says of them.
 // options: --budget 10s
-// stage: suite
 
 #include <stdlib.h>
 #include <time.h>

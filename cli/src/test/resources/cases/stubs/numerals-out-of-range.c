@@ -1,6 +1,5 @@
 // Numerals beyond the limits of their types are tried.
 // options: --budget 10s
-// stage: suite
 // tier: all
 
 #include <errno.h>

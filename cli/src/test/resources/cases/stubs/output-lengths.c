@@ -1,7 +1,6 @@
 // Lengths of other kinds prove nothing. Whatever may tell how many elements there are: nothing is
 // proved from there being one.
 // options: --budget 10s --criterion branch
-// stage: suite
 // tier: all
 
 #include <stddef.h>

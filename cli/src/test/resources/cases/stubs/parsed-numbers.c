@@ -1,7 +1,6 @@
 // Code behind the text of a number is reached and nothing is proved of it. Counted work underrates
 // the formatting of doubles: 10 s of it take many minutes.
 // options: --budget 500ms
-// stage: suite
 // tier: all
 
 #include <stdio.h>

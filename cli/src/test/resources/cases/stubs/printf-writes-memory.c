@@ -1,6 +1,5 @@
 // Printf that writes into memory is not taken for output alone.
 // options: --budget 10s --criterion branch
-// stage: suite
 
 #include <stdio.h>
 // open in counted: n == 3 true

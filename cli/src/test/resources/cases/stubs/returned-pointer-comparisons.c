@@ -1,7 +1,6 @@
 // What comparisons of returned pointers decide stays open. The function may have been given that
 // pointer, or have it from elsewhere.
 // options: --budget 10s --criterion branch
-// stage: suite
 // tier: all
 
 struct face { int id; struct face *next; };

@@ -1,6 +1,5 @@
 // A character of any stream is one or eof.
 // options: --budget 10s
-// stage: suite
 
 #include <stdio.h>
 // infeasible in next: c > 255 true

@@ -1,6 +1,5 @@
 // Characters without a value are no text.
 // options: --budget 10s --criterion statement
-// stage: suite
 
 #include <stdio.h>
 // open in f: return 1 executed

@@ -1,7 +1,6 @@
 // What stubs leave alone is open. Beyond what the number says, and where it is none of a length,
 // memory stays as it is.
 // options: --budget 10s
-// stage: suite
 // tier: all
 
 int fetch(unsigned char *to, int size);

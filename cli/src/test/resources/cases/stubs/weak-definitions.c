@@ -1,6 +1,5 @@
 // Weak definitions are definitions.
 // options: --budget 10s --criterion mcdc
-// stage: suite
 // then: certify
 
 __attribute__((weak)) int limit = 5;

@@ -1,6 +1,6 @@
 // The source may declare library functions with its own types.
 // options: --budget 10s
-// stage: mutants
+// strengthen: on
 
 extern char *malloc(unsigned long size);
 extern void free(char *block);

@@ -1,6 +1,6 @@
 // The source may declare malloc in a 32-bit program.
 // options: --budget 10s -- -m32
-// stage: mutants
+// strengthen: on
 // tier: all
 
 extern void *malloc(unsigned int size);

@@ -287,6 +287,11 @@ public abstract class CommandLineFixture {
     for (JsonNode test : result.get("tests")) {
       assertThat(test.get("program").asText()).as(test.toString()).isIn("compared", "finding");
     }
+    return notCoveredByFunction(result);
+  }
+
+  /** The targets that are not covered, each after the name of its function. */
+  public static List<String> notCoveredByFunction(JsonNode result) {
     return result
         .get("items")
         .valueStream()

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.farkas.job.output.ResultFolders;
 
 /**
  * Compares what Farkas says that its suites cover with what gcov and clang's MC/DC say of the
@@ -162,9 +163,9 @@ public final class CrossCheck {
                 out.toString()));
     command.addAll(function.arguments());
     Shell.Finished finished = Shell.run(root, command);
-    Path unit = out.resolve(function.function());
-    if (Files.exists(unit.resolve("result.json"))) {
-      return Optional.of(unit);
+    List<Path> modules = ResultFolders.holding(out.resolve(ResultFolders.MODULES), "result.json");
+    if (!modules.isEmpty()) {
+      return Optional.of(modules.getFirst());
     }
     failures.add(
         function.title() + ": no suite, exit " + finished.exit() + "\n" + finished.errors());

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,37 +36,39 @@ class CrossCheckTest {
     for (String name : List.of("conditions.h", "conditions.c")) {
       Files.copy(resources.resolve(name), folder.resolve(name));
     }
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-Dorg.bytedeco.javacpp.nopointergc=true",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "generate",
-                folder.resolve("conditions.c").toString(),
-                "--criterion",
-                "branch",
-                "--deterministic",
-                "--budget",
-                "10s",
-                "--out",
-                folder.resolve("out").toString()));
-    FUNCTIONS.forEach(name -> command.addAll(List.of("--function", name)));
-    Shell.Finished finished = Shell.run(folder, command);
     for (String name : FUNCTIONS) {
-      Path unit = folder.resolve("out").resolve(name);
-      assertThat(unit.resolve("result.json")).as(finished.errors()).exists();
-      CHECKS.put(name, check(unit));
+      Shell.Finished finished = Shell.run(folder, command(name));
+      assertThat(module(name).resolve("result.json")).as(finished.errors()).exists();
+      CHECKS.put(name, check(name, module(name)));
     }
   }
 
-  private static UnitCheck check(Path unit) throws IOException {
-    return UnitCheck.of(
-        unit.getFileName().toString(), unit, Files.createTempDirectory(folder, "check"));
+  /** Each function has its own output folder, so that its known differences can be told apart. */
+  private static List<String> command(String function) {
+    return List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "--enable-native-access=ALL-UNNAMED",
+        "-Dorg.bytedeco.javacpp.nopointergc=true",
+        "-XX:TieredStopAtLevel=1",
+        "-cp",
+        System.getProperty("java.class.path"),
+        Main.class.getName(),
+        "generate",
+        folder.resolve("conditions.c").toString(),
+        "--function=" + function,
+        "--criterion=branch",
+        "--deterministic",
+        "--budget=10s",
+        "--format=none",
+        "--out=" + folder.resolve(function));
+  }
+
+  private static Path module(String function) {
+    return folder.resolve(function).resolve("modules/conditions");
+  }
+
+  private static UnitCheck check(String name, Path module) throws IOException {
+    return UnitCheck.of(name, module, Files.createTempDirectory(folder, "check"));
   }
 
   @Test
@@ -120,18 +121,12 @@ class CrossCheckTest {
   }
 
   private UnitCheck falsified(String name, Function<String, String> change) throws IOException {
-    Path unit = folder.resolve("out").resolve(name);
-    Path wrong = Files.createDirectories(folder.resolve("wrong").resolve(name));
-    Files.createDirectories(wrong.resolve("tests"));
-    Path tests = unit.resolve("tests").resolve("test_" + name + ".c");
-    String source = folder.resolve("conditions.c").toString();
-    Files.writeString(
-        wrong.resolve("tests").resolve(tests.getFileName()),
-        Files.readString(tests).replaceAll("#include \".*\"", "#include \"" + source + "\""));
-    String result = Files.readString(unit.resolve("result.json"));
+    // At this depth, the wrong result refers to the same suite.
+    Path wrong = Files.createDirectories(folder.resolve(name).resolve("wrong/conditions"));
+    String result = Files.readString(module(name).resolve("result.json"));
     String changed = change.apply(result);
     assertThat(changed).isNotEqualTo(result);
     Files.writeString(wrong.resolve("result.json"), changed);
-    return check(wrong);
+    return check(name, wrong);
   }
 }

@@ -23,7 +23,8 @@ record EmittedSuite(Path file, String command, List<String> tests, Path source) 
   private static final Pattern COMMAND = Pattern.compile("^ \\*     (gcc .*)$", Pattern.MULTILINE);
   private static final Pattern ROW =
       Pattern.compile(
-          "^    (?:\\{|FARKAS_ROW\\()\".*\", (\\w+)(?:, FARKAS_\\w+, \\d+)?[})],$",
+          "^    (?:FARKAS_ROW\\(\".*\", |FARKAS_TEST(?:_THAT)?\\()(\\w+)(?:, FARKAS_\\w+,"
+              + " \\w+)?\\),$",
           Pattern.MULTILINE);
   private static final Pattern INCLUDE =
       Pattern.compile("^#include \"(?!board_)(.*)\"$", Pattern.MULTILINE);

@@ -15,11 +15,10 @@ import java.util.Set;
 /**
  * What a {@code result.json} says about the suite's coverage, by test.
  *
- * @param function the unit's
  * @param endings how each test's run ended, in the order of the suite
  * @param files by their names there, what is known of the text in them; the unit's own is the first
  */
-record Ledger(String function, Map<String, String> endings, Map<String, InFile> files) {
+record Ledger(Map<String, String> endings, Map<String, InFile> files) {
 
   /** What is known of a file's decisions, their conditions and its labels, in their order. */
   record InFile(List<Decision> decisions, List<Condition> conditions, List<Label> labels) {
@@ -101,7 +100,7 @@ record Ledger(String function, Map<String, String> endings, Map<String, InFile> 
         .forEach(label -> names.add(label.get("file").asText()));
     Map<String, InFile> files = new LinkedHashMap<>();
     names.forEach(name -> files.put(name, inFile(name, json)));
-    return new Ledger(json.at("/unit/function").asText(), endings, files);
+    return new Ledger(endings, files);
   }
 
   private static InFile inFile(String file, JsonNode json) {

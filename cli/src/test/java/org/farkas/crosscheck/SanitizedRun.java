@@ -22,12 +22,11 @@ public final class SanitizedRun {
   /**
    * What the suite printed if it did not pass.
    *
-   * @param unit the folder with {@code result.json} and a test program
+   * @param unit a module's folder, with {@code result.json}
    */
   public static Optional<String> failureOf(Path unit, Path scratch) throws IOException {
     Ledger ledger = Ledger.read(unit.resolve("result.json"));
-    return failureOf(
-        UnitCheck.suite(unit, "test_" + ledger.function(), ledger).orElseThrow(), scratch);
+    return failureOf(UnitCheck.suite(unit, "test_", ledger).orElseThrow(), scratch);
   }
 
   static Optional<String> failureOf(EmittedSuite suite, Path scratch) {

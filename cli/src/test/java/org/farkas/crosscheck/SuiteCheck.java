@@ -21,7 +21,7 @@ public record SuiteCheck(
   /**
    * Builds, runs and compares.
    *
-   * @param unit the folder with {@code result.json} and {@code tests}
+   * @param unit a module's folder, with {@code result.json}
    * @param scratch an empty folder
    */
   public static SuiteCheck of(String name, Path unit, Path scratch) throws IOException {
@@ -36,7 +36,7 @@ public record SuiteCheck(
             .toList();
     Comparison targets = new Comparison();
     List<String> problems = new ArrayList<>();
-    Optional<EmittedSuite> suite = UnitCheck.suite(unit, "test_" + ledger.function(), ledger);
+    Optional<EmittedSuite> suite = UnitCheck.suite(unit, "test_", ledger);
     if (suite.isPresent()) {
       SanitizedRun.failureOf(suite.get(), scratch)
           .ifPresent(output -> problems.add("it fails with sanitizers:\n" + output));

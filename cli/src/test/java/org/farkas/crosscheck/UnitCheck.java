@@ -30,13 +30,13 @@ record UnitCheck(
   /**
    * Builds, runs and compares.
    *
-   * @param unit the folder with {@code result.json} and {@code tests}
+   * @param unit a module's folder, with {@code result.json}
    * @param scratch an empty folder
    */
   static UnitCheck of(String name, Path unit, Path scratch) throws IOException {
     Ledger ledger = Ledger.read(unit.resolve("result.json"));
-    Optional<EmittedSuite> suite = suite(unit, "test_" + ledger.function(), ledger);
-    Optional<EmittedSuite> showing = suite(unit, "findings_" + ledger.function(), ledger);
+    Optional<EmittedSuite> suite = suite(unit, "test_", ledger);
+    Optional<EmittedSuite> showing = suite(unit, "findings_", ledger);
     Optional<Comparison> gcov = Optional.empty();
     Optional<Comparison> findings = Optional.empty();
     Optional<Comparison> branches = Optional.empty();
@@ -74,14 +74,12 @@ record UnitCheck(
     return ClangCounts.TOOLS.stream().allMatch(Shell::has);
   }
 
-  static Optional<EmittedSuite> suite(Path unit, String name, Ledger ledger) throws IOException {
-    // The result of a module names no function, and its suite is in the project's tests folder.
-    Path relative =
-        Path.of(
-            ledger.function().isEmpty()
-                ? "../../tests/" + name + unit.getFileName() + ".c"
-                : "tests/" + name + ".c");
-    Path file = unit.resolve(relative).toAbsolutePath().normalize();
+  /** The module's test program whose name starts with a prefix. */
+  static Optional<EmittedSuite> suite(Path unit, String prefix, Ledger ledger) throws IOException {
+    Path file =
+        unit.resolve("../../tests/" + prefix + unit.getFileName() + ".c")
+            .toAbsolutePath()
+            .normalize();
     return Files.exists(file)
         ? EmittedSuite.read(file, ledger.endings().keySet())
         : Optional.empty();

@@ -15,22 +15,14 @@ import org.farkas.testing.Tier;
  * A source file with its options and expected verdicts in comments. See "Cases" in
  * docs/internals/development.md.
  *
+ * @param options those of {@code generate}
  * @param gaps the targets that are not covered, as {@code open in UNIT: TEXT OUTCOME}
  * @param commands those that must succeed on its output
  */
-record SourceCase(Path file, Run run, Tier tier, List<String> gaps, List<String> commands) {
+record SourceCase(
+    Path file, List<String> options, Tier tier, List<String> gaps, List<String> commands) {
   private static final Pattern DIRECTIVE =
       Pattern.compile("(?m)// ((open|infeasible) in \\S+|[a-z]+): (.+)$");
-
-  /** The last stage that runs. */
-  enum Stage {
-    VERDICTS,
-    SUITE,
-    MUTANTS
-  }
-
-  /** What must be equal for cases to share a run. */
-  record Run(boolean java, List<String> options, Stage stage) {}
 
   static SourceCase read(Path file) {
     try {
@@ -41,9 +33,7 @@ record SourceCase(Path file, Run run, Tier tier, List<String> gaps, List<String>
   }
 
   static SourceCase parse(Path file, String text) {
-    boolean java = file.toString().endsWith(".java.txt");
-    // Only the trial of its suite gives a Java class its verdicts.
-    Stage stage = java ? Stage.SUITE : Stage.VERDICTS;
+    String strengthen = "off";
     Tier tier = Tier.FAST;
     List<String> options = new ArrayList<>();
     List<String> gaps = new ArrayList<>();
@@ -53,13 +43,18 @@ record SourceCase(Path file, Run run, Tier tier, List<String> gaps, List<String>
       switch (each.group(2) == null ? each.group(1) : "") {
         case "" -> gaps.add(each.group(1) + ": " + value);
         case "options" -> options.addAll(List.of(value.split(" +", -1)));
-        case "stage" -> stage = Stage.valueOf(value.toUpperCase(Locale.ROOT));
+        case "strengthen" -> strengthen = value;
         case "tier" -> tier = Tier.valueOf(value.toUpperCase(Locale.ROOT));
         case "then" -> commands.add(value);
         default -> throw new IllegalArgumentException(file + ": unknown " + each.group());
       }
     }
-    return new SourceCase(file, new Run(java, options, stage), tier, gaps, commands);
+    options.addFirst("--strengthen=" + strengthen);
+    return new SourceCase(file, options, tier, gaps, commands);
+  }
+
+  boolean isJava() {
+    return file.toString().endsWith(".java.txt");
   }
 
   /** The file's name without its suffixes. For Java, it is that of the class. */

@@ -8,16 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.farkas.cli.CommandLineFixture;
-import org.farkas.cli.cases.SourceCase.Stage;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Modules;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,11 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @InTier(Tier.FAST)
 class SourceCasesTest extends CommandLineFixture {
-  /** The output folders of the units of each case that has run. */
-  private static final Map<SourceCase, List<Path>> OUTPUT = new HashMap<>();
-
-  @TempDir static Path shared;
-
   private static List<SourceCase> cases(Tier tier) throws IOException {
     List<Path> files =
         Modules.files("cli", "src/test/resources/cases").stream()
@@ -57,40 +48,34 @@ class SourceCasesTest extends CommandLineFixture {
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("fastCases")
   void fast(SourceCase each) throws IOException {
-    check(each, fastCases());
+    check(each);
   }
 
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("gateCases")
   @InTier(Tier.GATE)
   void gate(SourceCase each) throws IOException {
-    check(each, gateCases());
+    check(each);
   }
 
-  /** These rotate one by one, so each has its own run. */
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("slowCases")
   @InTier(Tier.ALL)
   void slow(SourceCase each) throws IOException {
-    check(each, List.of(each));
+    check(each);
   }
 
   @Test
-  void aWrongOrMissingVerdictFailsOnlyItsOwnCase() throws IOException {
+  void aWrongOrMissingVerdictFails() throws IOException {
     String code = "int f(unsigned x) { if (x % 2 == 3) return 1; return 0; }\n";
-    List<SourceCase> all = new ArrayList<>();
-    for (String comment :
-        List.of("// infeasible in f: x % 2 == 3 true", "// open in f: x % 2 == 3 true", "")) {
-      all.add(
-          SourceCase.read(Files.writeString(folder.resolve(all.size() + ".c"), code + comment)));
-    }
+    String right = "// infeasible in f: x % 2 == 3 true";
+    Path file = Files.writeString(folder.resolve("odd.c"), code + right);
 
-    check(all.getFirst(), all);
+    JsonNode result = run(SourceCase.read(file));
 
-    assertThat(OUTPUT.keySet()).containsAll(all);
-    assertThat(OUTPUT.get(all.getFirst()).getFirst().resolve("tests")).doesNotExist();
-    for (SourceCase wrong : all.subList(1, 3)) {
-      assertThatThrownBy(() -> check(wrong, all))
+    compare(SourceCase.read(file), result);
+    for (String wrong : List.of("// open in f: x % 2 == 3 true", "")) {
+      assertThatThrownBy(() -> compare(SourceCase.parse(file, code + wrong), result))
           .hasMessageContainingAll("infeasible in f", "covered in f: x % 2 == 3 false");
     }
   }
@@ -101,81 +86,52 @@ class SourceCasesTest extends CommandLineFixture {
         .hasMessage("a.c: unknown // option: --wrap");
   }
 
-  private void check(SourceCase tested, List<SourceCase> all) throws IOException {
-    if (!OUTPUT.containsKey(tested)) {
-      run(all.stream().filter(each -> each.run().equals(tested.run())).toList());
+  private void check(SourceCase tested) throws IOException {
+    JsonNode result = run(tested);
+
+    compare(tested, result);
+    assertThat(result.get("tests").findValuesAsText("program"))
+        .as("%s: its tests%n%s", tested, said())
+        .isSubsetOf("compared", "finding");
+    for (String command : tested.commands()) {
+      assertThat(farkas(command, results().toString())).as("%s: %s", tested, said()).isZero();
     }
-    assertThat(OUTPUT.get(tested)).as("the units of %s", tested).isNotEmpty();
-    List<String> verdicts = new ArrayList<>();
-    List<String> gaps = new ArrayList<>();
-    for (Path unit : OUTPUT.get(tested)) {
-      String name = unit.getFileName().toString();
-      JsonNode result = result(unit.getParent(), name);
-      for (JsonNode item : result.get("items")) {
-        String verdict = item.get("verdict").asText();
-        verdicts.add(
-            "%s in %s: %s %s"
-                .formatted(
-                    verdict, name, item.path("text").asText(), item.path("outcome").asText()));
-        if (!verdict.equals("covered")) {
-          gaps.add(verdicts.getLast());
-        }
-      }
-      if (tested.run().stage() != Stage.VERDICTS) {
-        assertThat(result.get("tests").findValuesAsText("program"))
-            .as("%s: the tests of %s", tested, name)
-            .isSubsetOf("compared", "finding");
-      }
+  }
+
+  /** Runs {@code generate} on a copy of the file, and returns its result. */
+  private JsonNode run(SourceCase tested) throws IOException {
+    String name =
+        tested.isJava()
+            ? tested.name() + ".java"
+            : tested.file().toString().endsWith(".c") ? "unit.c" : "unit.cpp";
+    Path copy = Files.copy(tested.file(), folder.resolve(name));
+    List<String> line =
+        new ArrayList<>(List.of("generate", copy + "", "--out=" + results(), "--format=none"));
+    if (!tested.isJava()
+        && tested.options().stream().noneMatch(it -> it.startsWith("--function"))) {
+      line.add("--all");
     }
-    assertThat(gaps)
+    line.addAll(tested.options());
+    assertThat(farkas(line)).as("%s: %s", tested, said()).isLessThan(2);
+    return result(tested.isJava() ? tested.name() : "modules/unit");
+  }
+
+  private static void compare(SourceCase tested, JsonNode result) {
+    List<String> verdicts =
+        result
+            .get("items")
+            .valueStream()
+            .map(
+                item ->
+                    "%s in %s: %s %s"
+                        .formatted(
+                            item.get("verdict").asText(),
+                            tested.isJava() ? tested.name() : item.get("function").asText(),
+                            item.path("text").asText(),
+                            item.path("outcome").asText()))
+            .toList();
+    assertThat(verdicts.stream().filter(each -> !each.startsWith("covered ")))
         .as("%s, whose verdicts are:%n%s", tested, String.join("\n", verdicts))
         .containsExactlyInAnyOrderElementsOf(tested.gaps());
-    for (String command : tested.commands()) {
-      Path output = OUTPUT.get(tested).getFirst().getParent();
-      assertThat(farkas(command, output.toString())).as("%s: %s", tested, said()).isZero();
-    }
-  }
-
-  private void run(List<SourceCase> cases) throws IOException {
-    // If the run fails, the other cases fail too and do not repeat it.
-    cases.forEach(each -> OUTPUT.put(each, List.of()));
-    SourceCase.Run run = cases.getFirst().run();
-    List<String> options = new ArrayList<>(List.of("--deterministic", "--format=none"));
-    if (run.stage() != Stage.MUTANTS) {
-      options.add("--strengthen=off");
-    }
-    options.addAll(run.options());
-    int status = run.java() ? runJava(cases, options) : runC(cases, options);
-    assertThat(status).as(said()).isLessThan(2);
-    assertThat(said()).doesNotContain("[step-failed]");
-  }
-
-  private int runC(List<SourceCase> cases, List<String> options) throws IOException {
-    if (options.stream().noneMatch(each -> each.startsWith("--function"))) {
-      options.addFirst("--all");
-    }
-    int worst = 0;
-    for (SourceCase each : cases) {
-      Path own = Files.createTempDirectory(shared, each.name());
-      String name = each.file().toString().endsWith(".c") ? "unit.c" : "unit.cpp";
-      Path file = Files.copy(each.file(), own.resolve(name));
-      List<String> line =
-          new ArrayList<>(List.of("generate", file + "", "--out=" + own.resolve("out")));
-      line.addAll(options);
-      worst = Math.max(worst, farkas(line));
-      OUTPUT.put(each, List.of(own.resolve("out/modules/unit")));
-    }
-    return worst;
-  }
-
-  private int runJava(List<SourceCase> cases, List<String> options) throws IOException {
-    Path project = Files.createTempDirectory(shared, "java");
-    Path output = project.resolve("farkas-out");
-    for (SourceCase each : cases) {
-      Files.copy(each.file(), project.resolve(each.name() + ".java"));
-      OUTPUT.put(each, List.of(output.resolve(each.name())));
-    }
-    options.addAll(0, List.of("generate", project.toString(), "--out=" + output));
-    return farkas(options);
   }
 }

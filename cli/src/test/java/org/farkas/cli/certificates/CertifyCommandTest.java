@@ -401,6 +401,33 @@ class CertifyCommandTest extends CertifyFixture {
   }
 
   @Test
+  void aVerdictForTheCallsOfOneFunctionNeedsItsCertificate() throws IOException {
+    String text =
+        """
+        static int large(int x) { if (x > 5) return 1; return 0; }
+        int f(void) { return large(1); }
+        int g(int x) { return large(x); }
+        """;
+    generated(text, "f");
+    assertThat(notCovered(result("f"))).containsExactly("x > 5 true infeasible");
+    assertThat(certify()).as(said()).isZero();
+
+    Path file = results().resolve("modules/unit/result.json");
+    String stored = Files.readString(file);
+    assertThat(stored).contains("only calls of f");
+    for (String other : List.of("only calls of g", "all calls")) {
+      Files.writeString(file, stored.replace("only calls of f", other));
+      assertThat(certify()).as(other).isOne();
+      assertThat(said()).contains("is marked infeasible, but no certificate");
+    }
+
+    Files.writeString(file, stored);
+    Files.delete(certificate());
+    assertThat(certify()).as(said()).isOne();
+    assertThat(said()).contains("is marked infeasible, but no certificate");
+  }
+
+  @Test
   void whatIsNoCertificateIsRefused() throws IOException {
     generated(CLAMP, "speed");
     edit(root -> root.remove("basis"));

@@ -125,7 +125,7 @@ class CertifyInvariantsTest extends CertifyFixture {
 
   @Test
   void resultsThatHideAnAssumptionAreNotBorneOut() throws IOException {
-    Path result = results().resolve("run/result.json");
+    Path result = results().resolve("modules/unit/result.json");
     Files.writeString(
         result, Files.readString(result).replace("no undefined behaviour", "nothing"));
     assertThat(certify()).isEqualTo(1);

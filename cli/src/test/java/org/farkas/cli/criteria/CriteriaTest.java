@@ -101,12 +101,12 @@ class CriteriaTest extends CommandLineFixture {
             "  branch: 6 of 6 targets covered, 0 infeasible, 0 open",
             "  condition-decision: 21 of 22 targets covered, 1 infeasible, 0 open",
             "  MC/DC (masking): 16 of 17 targets covered, 1 infeasible, 0 open");
-    String suite = Files.readString(folder.resolve("out/f/tests/test_f.c"));
+    String suite = suite("f");
     assertThat(suite).containsPattern("\\.c:\\d+:\\d+: .* is true\n");
     for (String comment : suite.split("First test to cover:")) {
       assertThat(comment.lines().filter(line -> line.endsWith(" is true"))).doesNotHaveDuplicates();
     }
-    int code = farkas("replay", folder.resolve("out/f").toString());
+    int code = farkas("replay", results().toString());
     assertThat(code).as(out.toString()).isLessThan(2);
     assertThat(out.toString()).contains("37 of 39 targets covered");
   }
@@ -175,7 +175,7 @@ class CriteriaTest extends CommandLineFixture {
             "14:45 last = 5 executed");
     assertThat(result.get("targets").get("total").asInt()).isEqualTo(22);
     assertThat(result.get("items").get(0).get("kind").asText()).isEqualTo("statement");
-    assertThat(farkas("replay", folder.resolve("out/f").toString())).isZero();
+    assertThat(farkas("replay", results().toString())).isZero();
   }
 
   @ParameterizedTest

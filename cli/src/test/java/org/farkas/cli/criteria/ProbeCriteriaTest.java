@@ -33,9 +33,7 @@ class ProbeCriteriaTest extends CommandLineFixture {
       """;
 
   private List<String> items(String unit) throws IOException {
-    return result(unit)
-        .get("items")
-        .valueStream()
+    return itemsOf(result(unit), unit).stream()
         .map(
             item ->
                 "%s %d>%d %s"
@@ -153,7 +151,7 @@ class ProbeCriteriaTest extends CommandLineFixture {
   void aViolationIsAFindingWhoseTestCallsThePostcondition() throws IOException {
     generate(CLAMP, "--function", "order", "--postcondition", "counted");
     assertThat(result("order").at("/findings/0/kind").asText()).isEqualTo("postcondition violated");
-    assertThat(Files.readString(results().resolve("order/tests/findings_order.c")))
+    assertThat(Files.readString(results().resolve("tests/findings_unit.c")))
         .contains("calls = 1;", "if (counted(calls_old) == 0)");
   }
 
@@ -163,7 +161,7 @@ class ProbeCriteriaTest extends CommandLineFixture {
     assertThat(notCovered(result("twice"))).containsExactly("inverse violated open");
     assertThat(result("twice").at("/findings/0/message").asText())
         .startsWith("inverse() has undefined behaviour: division by zero");
-    assertThat(Files.readString(results().resolve("twice/tests/findings_twice.c")))
+    assertThat(Files.readString(results().resolve("tests/findings_unit.c")))
         .contains("inverse(7, result)");
   }
 

@@ -91,7 +91,7 @@ class UnconstrainedEdgesCriterionTest extends CommandLineFixture {
         .isZero();
     assertThat(notCovered(result("trityp"))).containsExactly("equal == 3 false infeasible");
     assertThat(farkas("certify", results().toString())).as(said()).isZero();
-    assertThat(farkas("replay", results().resolve("trityp").toString())).as(said()).isZero();
+    assertThat(farkas("replay", results().toString())).as(said()).isZero();
     assertThat(said()).contains("unconstrained-edges");
   }
 }

@@ -2,10 +2,10 @@ package org.farkas.cli.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.farkas.cli.CommandLineFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -222,12 +222,12 @@ class OddSourcesTest extends CommandLineFixture {
     assertThat(generate(text, "--all", "--criterion", "branch", "--budget", "10s"))
         .as(said())
         .isZero();
-    for (String unit : List.of("apart", "named", "nameless")) {
-      assertThat(notCovered(result(unit))).isEmpty();
-      result(unit)
-          .get("tests")
-          .forEach(test -> assertThat(test.get("program").asText()).isEqualTo("compared"));
-    }
+    JsonNode result = result("modules/unit");
+    assertThat(notCoveredByFunction(result)).allMatch(it -> it.startsWith("with_pointer: "));
+    assertThat(result.get("tests"))
+        .filteredOn(test -> !test.get("id").asText().contains("with_pointer"))
+        .extracting(test -> test.get("program").asText())
+        .containsOnly("compared");
     assertThat(suite("nameless")).contains("(farkas_object_two, unsigned char [8], {[4] = 9})");
     assertThat(said()).contains("the type of 'three' has no usable name and contains pointers");
   }

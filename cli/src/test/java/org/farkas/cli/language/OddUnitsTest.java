@@ -29,8 +29,8 @@ class OddUnitsTest extends CommandLineFixture {
         "--all",
         "--budget",
         "3s");
-    assertThat(notCovered(result("f"))).as(said()).isEmpty();
-    assertThat(result("g").get("tests")).as(said()).isNotEmpty();
+    assertThat(notCoveredByFunction(result("f"))).as(said()).noneMatch(it -> it.startsWith("f: "));
+    assertThat(suite("g")).as(said()).contains("test_g_");
     result("g")
         .get("tests")
         .forEach(t -> assertThat(t.get("program").asText()).isEqualTo("compared"));

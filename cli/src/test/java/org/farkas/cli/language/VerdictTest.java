@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.farkas.cli.CommandLineFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -27,11 +27,7 @@ class VerdictTest extends CommandLineFixture {
     List<String> all = new ArrayList<>(List.of("--all", "--budget", "30s"));
     all.addAll(List.of(options));
     assertThat(generate(text, all.toArray(String[]::new))).as(errors.toString()).isLessThan(2);
-    List<String> found = new ArrayList<>();
-    for (String unit : units()) {
-      notCovered(result(unit)).forEach(target -> found.add(unit + ": " + target));
-    }
-    return found;
+    return notCoveredByFunction(result("modules/unit"));
   }
 
   @Test
@@ -66,8 +62,7 @@ class VerdictTest extends CommandLineFixture {
             "grown: last != 3 true infeasible");
     JsonNode result = result("aligned");
     assertThat(result.get("findings")).isEmpty();
-    assertThat(Files.readString(folder.resolve("out/leave/tests/test_leave.c")))
-        .contains("FARKAS_EXITS, 7)");
+    assertThat(suite("leave")).contains("FARKAS_EXITS, 7)");
   }
 
   @Test
@@ -84,10 +79,14 @@ class VerdictTest extends CommandLineFixture {
                 int shared(int *p, int *q) { if (!p || !q) return 0; free(p); if (p == q && *q == 3) return 1; return 0; }
                 """))
         .contains("read: k true open", "shared: *q == 3 true open");
-    for (String unit : units()) {
-      String faults = result(unit).get("findings") + "" + result(unit).get("requiredPreconditions");
-      assertThat(faults).as(unit).contains("use of freed memory");
-    }
+    JsonNode result = result("modules/unit");
+    List<Integer> linesOfTheFunctions = List.of(3, 4, 5, 6);
+    assertThat(
+            Stream.of("findings", "requiredPreconditions")
+                .flatMap(it -> result.get(it).valueStream()))
+        .filteredOn(fault -> fault.toString().contains("use of freed memory"))
+        .extracting(fault -> fault.get("line").asInt())
+        .hasSameElementsAs(linesOfTheFunctions);
   }
 
   /** The C library here frees the block; C leaves it open, so nothing is called infeasible. */

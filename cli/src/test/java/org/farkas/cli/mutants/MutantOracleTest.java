@@ -2,10 +2,10 @@ package org.farkas.cli.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -53,15 +53,15 @@ class MutantOracleTest extends CommandLineFixture {
         "--not-null",
         "p");
 
-    List<String> equivalent = new ArrayList<>();
-    for (String unit : units()) {
-      result(unit)
-          .get("items")
-          .valueStream()
-          .filter(item -> item.get("verdict").asText().equals("infeasible"))
-          .forEach(item -> equivalent.add(item.get("id").asText()));
-      assertThat(result(unit).get("replayMismatches")).isEmpty();
-    }
+    JsonNode result = result("modules/unit");
+    List<String> equivalent =
+        result
+            .get("items")
+            .valueStream()
+            .filter(item -> item.get("verdict").asText().equals("infeasible"))
+            .map(item -> item.get("id").asText())
+            .toList();
+    assertThat(result.get("replayMismatches")).isEmpty();
     assertThat(equivalent).hasSizeGreaterThan(10).doesNotContainAnyElementsOf(differing);
   }
 

@@ -54,7 +54,7 @@ class MutationCriterionTest extends CommandLineFixture {
   void certifyChecksWhichMutantAProofIsAbout() throws IOException {
     mutation(MAX, "--all");
     assertThat(farkas("certify", results().toString())).as(said()).isZero();
-    Path file = results().resolve("max/result.json");
+    Path file = results().resolve("modules/unit/result.json");
     String result = Files.readString(file);
 
     Files.writeString(file, result.replace("replaced by a >= b", "replaced by a == b"));
@@ -102,8 +102,8 @@ class MutationCriterionTest extends CommandLineFixture {
         """,
         "--all");
 
-    assertThat(notCovered(result("get"))).isEmpty();
-    assertThat(notCovered(result("drain"))).noneMatch(each -> each.contains("deleted"));
+    assertThat(notCoveredByFunction(result("modules/unit")))
+        .noneMatch(each -> each.startsWith("get: ") || each.contains("deleted"));
   }
 
   @Test
@@ -124,7 +124,7 @@ class MutationCriterionTest extends CommandLineFixture {
     assertThat(result("f").get("items").valueStream().map(item -> item.get("kind").asText()))
         .containsOnly("entry", "condition", "mutant");
     assertThat(notCovered(result("f"))).isEmpty();
-    assertThat(farkas("replay", results().resolve("f").toString())).as(said()).isZero();
+    assertThat(farkas("replay", results().toString())).as(said()).isZero();
   }
 
   @Test
@@ -170,8 +170,9 @@ class MutationCriterionTest extends CommandLineFixture {
         "--out",
         results().toString());
 
-    assertThat(notCovered(result("max"))).containsExactly("a > b replaced by a >= b infeasible");
-    assertThat(notCovered(result("first"))).noneMatch(each -> each.endsWith("infeasible"));
-    assertThat(notCovered(result("table"))).noneMatch(each -> each.endsWith("infeasible"));
+    assertThat(units()).contains("first", "table");
+    assertThat(notCoveredByFunction(result("modules/unit")))
+        .filteredOn(each -> each.startsWith("max: ") || each.endsWith("infeasible"))
+        .containsExactly("max: a > b replaced by a >= b infeasible");
   }
 }
