@@ -93,11 +93,7 @@ record CRunOptions(
   RunConfiguration withChosenFunctions() {
     Settings chosen =
         new Settings(functions().stream().map(it -> new Setting(Options.FUNCTION, it)).toList());
-    return new RunConfiguration(
-        configuration.given().overriddenBy(chosen),
-        configuration.top(),
-        configuration.file(),
-        configuration.stored());
+    return configuration.withGiven(configuration.given().overriddenBy(chosen));
   }
 
   boolean isSourceFile() {

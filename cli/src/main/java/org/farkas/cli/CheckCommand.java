@@ -102,7 +102,14 @@ final class CheckCommand extends Subcommand {
     if (!Files.exists(file.path())) {
       throw DiagnosticException.user("file-missing", "there is no file " + file.path(), "");
     }
-    Path out = CodeUnderTest.of(file, given).configuration().settings().get(Options.OUT);
+    // The language of the working folder need not be that of the stored path.
+    Settings places =
+        given.filter(it -> List.of(Options.OUT, Options.CONFIG).contains(it.option()));
+    Path out =
+        CodeUnderTest.of(file, path.isPresent() ? given : places)
+            .configuration()
+            .settings()
+            .get(Options.OUT);
     if (new CommittedFolder(out).exists()) {
       return new OutputFolders(session).reading(out, it -> check(session, it, path, given, true));
     } else if (!Files.exists(out.resolve(ProjectJson.FILE_NAME))) {

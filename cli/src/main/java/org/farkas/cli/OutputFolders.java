@@ -49,9 +49,7 @@ record OutputFolders(Session session) {
         opened -> {
           Settings given =
               opened.equals(inputs) ? run.given() : run.given().overriddenBy(new Settings(opened));
-          return command.apply(
-              new CodeUnderTest(
-                  code.path(), code.isJava(), new RunConfiguration(given, run.top(), run.file())));
+          return command.apply(new CodeUnderTest(code.path(), code.isJava(), run.withGiven(given)));
         });
   }
 

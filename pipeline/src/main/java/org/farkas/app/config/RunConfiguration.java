@@ -42,6 +42,10 @@ public record RunConfiguration(
     return new RunConfiguration(given, top, file, byFunction);
   }
 
+  public RunConfiguration withGiven(Settings others) {
+    return new RunConfiguration(others, top, file, stored);
+  }
+
   /** Refuses given options of another language. The file may have them: projects can be mixed. */
   public static RunConfiguration of(
       Option.Language language, Settings given, Optional<ConfigurationFile> file) {
