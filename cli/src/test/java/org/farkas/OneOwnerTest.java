@@ -212,6 +212,7 @@ class OneOwnerTest {
             "MergeCommand",
             "ModuleServices",
             "OldBuild",
+"OldFolder",
             "OutputFolder",
             "ScratchFolder",
             "SuiteFormatter",

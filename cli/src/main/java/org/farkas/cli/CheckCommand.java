@@ -102,6 +102,7 @@ final class CheckCommand extends Subcommand {
     if (!Files.exists(file.path())) {
       throw DiagnosticException.user("file-missing", "there is no file " + file.path(), "");
     }
+
     // The language of the working folder need not be that of the stored path.
     Settings places =
         given.filter(it -> List.of(Options.OUT, Options.CONFIG).contains(it.option()));
@@ -110,31 +111,24 @@ final class CheckCommand extends Subcommand {
             .configuration()
             .settings()
             .get(Options.OUT);
-    if (new CommittedFolder(out).exists()) {
-      return new OutputFolders(session).reading(out, it -> check(session, it, path, given, true));
-    } else if (!Files.exists(out.resolve(ProjectJson.FILE_NAME))) {
-      session
-          .console()
-          .note(
-              "exit code 1, because the suites are missing: %s holds none of a project. Run farkas generate, and commit that folder."
-                  .formatted(out));
-      return ExitStatus.OPEN;
+    return new OutputFolders(session).reading(out, it -> check(it, path, given));
+  }
+
+  private ExitStatus check(Path out, Optional<String> path, Settings given) {
+    CommittedFolder folder = new CommittedFolder(out);
+    if (folder.exists()) {
+      return check(session, out, path, given, true);
+    } else if (folder.hasSuites()) {
+      // Git has no rules for this folder yet, so a report would appear as a change.
+      Settings options = setting(Options.FORMAT, "none").overriddenBy(given);
+      return check(session, out, Optional.of(file.file), options, true);
     }
     session
         .console()
         .note(
-            out
-                + " is from an earlier release, so all its files may be committed. A copy is"
-                + " checked, and no report is written.");
-    try (ScratchFolder copy = ScratchFolder.createIn(ProjectFiles.real(out).resolveSibling(""))) {
-      new CommittedFolder(out).copyTo(copy.path(), _ -> true);
-      return check(
-          session,
-          copy.path(),
-          Optional.of(file.file),
-          given.overriddenBy(setting(Options.FORMAT, "none")),
-          true);
-    }
+            "exit code 1, because the suites are missing: %s holds none of a project. Run farkas generate, and commit that folder."
+                .formatted(out));
+    return ExitStatus.OPEN;
   }
 
   /**

@@ -69,7 +69,7 @@ final class GenerateArguments {
             samples(settings),
             CallArguments.variadic(settings),
             AcceptedAssumptions.of(settings)),
-        Checks.of(settings, new CommittedFolder(settings.get(Options.OUT)).hasStrictChecks()));
+        Checks.of(settings));
   }
 
   /** The postcondition of the only function that is chosen. */

@@ -29,6 +29,17 @@ record OutputFolders(Session session) {
     upgrade().inPlace(out);
   }
 
+  /** The same for {@code generate}. */
+  void openToGenerate(Path out) {
+    upgrade().adviseOnExitCodes(out);
+    openToWrite(out);
+  }
+
+  /** For the folder that {@code diff} fills. */
+  static void openToCompare(Path folder) {
+    Upgrade.ofComparison(folder);
+  }
+
   /** Runs a command that changes no committed file. It must use the path that it is given. */
   <T> T reading(Path path, Function<Path, T> command) {
     return upgrade().reading(path, session.console()::rename, command);

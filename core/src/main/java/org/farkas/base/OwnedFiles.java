@@ -28,8 +28,8 @@ import org.jspecify.annotations.NullMarked;
  * deletes only files that it wrote. No option lifts this rule.
  *
  * <p>Before Farkas writes a file, it adds the path to the folder's {@link #RECORD}, so an
- * interrupted run leaves no unknown file. The record is never committed. Committed files and those
- * of earlier releases are therefore known by other {@link Evidence}. A symbolic link always belongs
+ * interrupted run leaves no unknown file. The record is never committed. Committed files are
+ * therefore known by other {@link Evidence}. A symbolic link always belongs
  * to the user. Paths are relative to the folder. All methods are safe for several threads.
  */
 @NullMarked
@@ -58,11 +58,7 @@ public final class OwnedFiles {
       return false;
     }
 
-    /** The files of a release that kept no record. The first record of a folder lists them. */
-    default List<String> inherited() {
-      return List.of();
     }
-  }
 
   private final Path folder;
   private final Evidence evidence;
@@ -193,6 +189,13 @@ public final class OwnedFiles {
     synchronized (LOCK) {
       Records records = new Records();
       records.update(paths.stream().filter(it -> !records.mayWrite(it)).toList(), List.of());
+    }
+  }
+
+  /** Records files that the caller has identified as those of Farkas. */
+  public void adopt(List<String> paths) throws IOException {
+    synchronized (LOCK) {
+      new Records().update(paths, List.of());
     }
   }
 
@@ -365,10 +368,7 @@ public final class OwnedFiles {
       return byFolder.computeIfAbsent(
           holder,
           _ ->
-              (holder.equals(folder) && !exists(RECORD)
-                      ? evidence.inherited().stream().map(it -> line(folder, it))
-                      : ProjectFiles.text(holder.resolve(RECORD), StandardCharsets.UTF_8).lines())
-                  .collect(Collectors.toSet()));
+              ProjectFiles.text(holder.resolve(RECORD), StandardCharsets.UTF_8).lines().collect(Collectors.toSet()));
     }
 
     void update(List<String> added, List<String> removed) throws IOException {
@@ -378,7 +378,7 @@ public final class OwnedFiles {
       Set<String> all = new TreeSet<>(lines(folder));
       added.forEach(it -> all.add(line(folder, it)));
       removed.forEach(it -> all.remove(line(folder, it)));
-      if (!all.equals(lines(folder)) || (!all.isEmpty() && !exists(RECORD))) {
+      if (!all.equals(lines(folder))) {
         String text = all.stream().map(it -> it + "\n").collect(Collectors.joining());
         writeAtomically(folder.resolve(RECORD), text.getBytes(StandardCharsets.UTF_8));
       }

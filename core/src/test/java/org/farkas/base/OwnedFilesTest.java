@@ -118,24 +118,10 @@ class OwnedFilesTest {
   }
 
   @Test
-  void filesOfAnEarlierReleaseAreTakenOverOnce() throws IOException {
-    OwnedFiles files =
-        OwnedFiles.in(
-            base.resolve("out"),
-            new OwnedFiles.Evidence() {
-              @Override
-              public boolean reserves(String path) {
-                return false;
-              }
-
-              @Override
-              public List<String> inherited() {
-                return ProjectFiles.entries(base.resolve("out")).stream()
-                    .map(it -> it.getFileName().toString())
-                    .toList();
-              }
-            });
+  void onlyTheAdoptedFilesAreTakenOver() throws IOException {
+    OwnedFiles files = OwnedFiles.in(base.resolve("out"), OwnedFiles.Evidence.NONE);
     Path earlier = usersFile("out/earlier");
+    files.adopt(List.of("earlier"));
     files.write("first", NEW);
     usersFile("out/later");
 

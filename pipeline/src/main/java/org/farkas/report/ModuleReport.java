@@ -30,7 +30,7 @@ public record ModuleReport(
     List<Change> changes,
     String dataModel,
     int coveredOnlyDirectly,
-    @AddedLater int coveredByLibrary,
+    int coveredByLibrary,
     List<SharedTarget> shared) {
 
   /** The file in which a module's report is kept, with what else its language needs for reuse. */
@@ -66,8 +66,7 @@ public record ModuleReport(
    * @param detail the reason, the tests or the certificates, depending on the kind
    * @param unsupported whether it is open because of an unsupported construct
    * @param assumed whether its proof rests on an assumption that the user has accepted
-   * @param cause the label of an open target's reason, or one of the constants; empty for a proof,
-   *     and in the results of earlier releases
+   * @param cause the label of an open target's reason, or one of the constants; empty for a proof
    */
   public record Gap(
       String key,
@@ -80,7 +79,7 @@ public record ModuleReport(
       String detail,
       boolean unsupported,
       boolean assumed,
-      @AddedLater String cause) {
+      String cause) {
     /** Only tests that fault reach it. */
     public static final String FAULT = "fault";
 

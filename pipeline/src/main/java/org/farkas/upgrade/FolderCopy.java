@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /** A temporary copy of an output folder. It lies beside that, so relative paths hold in both. */
 @NullMarked
 final class FolderCopy implements AutoCloseable {
-  private static final String REPORT = "report/";
+  static final String REPORT = "report/";
 
   /** What a user asks {@code report} and {@code run} to write. */
   private static final Pattern REPORTS = Pattern.compile("(report|runs)/(?!\\.farkas-files$).+");
@@ -81,7 +81,8 @@ final class FolderCopy implements AutoCloseable {
   }
 
   private <T> T replace(Map<String, String> results, T result) {
-    Map<String, String> old = results(out);
+    new UnrecordedFiles(out.resolve(REPORT)).record();
+ Map<String, String> old = results(out);
     results.forEach(
         (name, hash) -> {
           if (!hash.equals(old.get(name))) {

@@ -51,9 +51,9 @@ final class FolderFormat implements Step {
     for (Stamp stamp : List.of(RESULTS, COMMITTED)) {
       if (stamp.isOld(folder.out())) {
         JsonNode root = stamp.read(folder.out());
-        ((ObjectNode) root.at(stamp.pointer())).put("format", RunRecord.FORMAT);
-        folder.store(
-            folder.out().resolve(stamp.file()), JsonText.of(json -> RecordJson.write(json, root)));
+        ObjectNode run = (ObjectNode) root.at(stamp.pointer());
+        run.put("format", RunRecord.FORMAT).remove(BasicChecks.DEFAULT_MEMBER);
+        folder.rewrite(folder.out().resolve(stamp.file()), root);
       }
     }
   }

@@ -1,5 +1,13 @@
 package org.farkas.upgrade;
 
+import org.farkas.job.output.Manifest;
+import org.farkas.base.json.RecordJson;
+import org.farkas.base.json.JsonText;
+import org.farkas.base.OwnedFiles;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.util.List;
 import java.nio.file.Path;
 import org.farkas.base.Budget;
 import org.farkas.job.UserInterface;
@@ -24,6 +32,31 @@ public record OldFolder(Path out, boolean isCopy, UserInterface user, Budget bud
   /** Writes a file of the folder, given by its whole path. */
   public void store(Path file, String text) {
     files().store(OutputFile.text(out.relativize(file).toString(), text, false));
+  }
+
+  /** Writes a file of a function or class, and enters it in the manifest beside it. */
+  public void storeInUnit(Path file, String text) {
+    Path unit = file.resolveSibling("");
+    new OutputFolder(unit, manifestBeside(file).path("unit").asText(), true)
+        .update(List.of(OutputFile.text(String.valueOf(file.getFileName()), text, false)));
+  }
+
+  /** Replaces a JSON file that the caller has read, and has identified as one of Farkas. */
+  public void rewrite(Path file, JsonNode content) {
+    String text = JsonText.of(json -> RecordJson.write(json, content));
+    if (manifestBeside(file).path("files").has(String.valueOf(file.getFileName()))) {
+      storeInUnit(file, text);
+      return;
+    }
+    try {
+      OwnedFiles.rewrite(file, text.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw files().notWritable(e);
+    }
+  }
+
+  private static JsonNode manifestBeside(Path file) {
+    return RecordJson.tree(file.resolveSibling(Manifest.FILE_NAME));
   }
 
   /** Tells the user of a lasting change. A copy has none. */

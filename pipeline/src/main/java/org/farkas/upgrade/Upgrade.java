@@ -1,5 +1,8 @@
 package org.farkas.upgrade;
 
+import org.farkas.base.Shell;
+import org.farkas.app.committed.LastRun;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,8 +36,10 @@ public final class Upgrade {
    */
   public Upgrade(List<Step> ofLanguages, UserInterface user, Budget budget) {
     List<Step> all = new ArrayList<>();
+ all.add(new BasicChecks());
     all.add(new StoredOptionNames());
-    all.addAll(ofLanguages);
+    all.add(new OldResults());
+ all.addAll(ofLanguages);
     all.add(new FolderFormat());
     this.steps = List.copyOf(all);
     this.user = user;
@@ -45,7 +50,21 @@ public final class Upgrade {
   public void inPlace(Path out) {
     if (isOld(out)) {
       OutputLock.holding(out, () -> convert(new OldFolder(out, false, user, budget)));
+ adviseOnGit(out);
+      
     }
+  }
+
+  /** Tells the user of {@code farkas generate} how an old folder keeps its exit codes. */
+  public void adviseOnExitCodes(Path out) {
+    if (isOld(out)) {
+      OldGate.advice(out).ifPresent(user::note);
+    }
+  }
+
+  /** Prepares the folder of an earlier {@code farkas diff} for the next one. */
+  public static void ofComparison(Path folder) {
+    new UnrecordedFiles(folder).record();
   }
 
   /**
@@ -75,13 +94,34 @@ public final class Upgrade {
         && steps.stream().anyMatch(it -> it.isNeeded(out));
   }
 
+  /** The releases before 4be7d481 wrote no rules for Git, so users committed the results too. */
+  private void adviseOnGit(Path out) {
+    if (Files.exists(out.resolve(ProjectJson.FILE_NAME))
+        && !Files.exists(out.resolve(".gitignore"))
+        && !OldGate.isOnlyMeasured(out)) {
+      user.note(
+          ("%1$s now gets a .gitignore. To untrack the results that you have committed, run:"
+                  + " git rm -r -q --cached %1$s && git add %1$s")
+              .formatted(Shell.word(out.toString())));
+    }
+  }
+
   private OldFolder convert(OldFolder folder) {
+    CommittedFolder committed = new CommittedFolder(folder.out());
+    String recordsBefore = committed.recordsHash();
+    new UnrecordedFiles(folder.out().resolve(FolderCopy.REPORT)).record();
     for (Step step : steps) {
       if (budget.cancelled()) {
         throw new CancellationException();
       } else if (step.isNeeded(folder.out())) {
         step.convert(folder);
       }
+    }
+    // Results that were about the old records are about the converted ones too.
+    if (FolderFormat.RESULTS.read(folder.out()) instanceof ObjectNode run
+        && run.path("records").asText().equals(recordsBefore)) {
+      folder.rewrite(
+          folder.out().resolve(LastRun.FILE_NAME), run.put("records", committed.recordsHash()));
     }
     folder.announce(
         "converted %s from the format of an earlier release; commit its changes"

@@ -74,15 +74,6 @@ public final class RecordJson {
     return read(tree(file), type);
   }
 
-  /** The same for a file that may lack some lists, which were added to its format later. */
-  public static <T extends Record> Optional<T> read(Path file, Class<T> type, List<String> added) {
-    JsonNode tree = tree(file);
-    if (tree instanceof ObjectNode members) {
-      added.stream().filter(name -> !members.has(name)).forEach(members::putArray);
-    }
-    return read(tree, type);
-  }
-
   /** Empty if the node is missing, null or of another form. */
   public static <T> Optional<T> read(JsonNode node, Class<T> type) {
     try {

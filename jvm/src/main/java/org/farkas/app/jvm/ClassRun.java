@@ -35,7 +35,7 @@ import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
-import org.farkas.report.json.LegacyResults;
+
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 
@@ -92,7 +92,7 @@ final class ClassRun {
   }
 
   Optional<State> stored() {
-    return LegacyResults.read(folder.resolve(STATE_FILE), State.class);
+    return RecordJson.read(folder.resolve(STATE_FILE), State.class);
   }
 
   OpenClass open() {

@@ -74,11 +74,7 @@ public record StoredClass(
   }
 
   static StoredClass read(Path folder) {
-    JsonNode stored = RecordJson.tree(folder.resolve(FILE_NAME));
-    if (stored instanceof ObjectNode members && !members.has("framework")) {
-      members.put("framework", JUnit.JUNIT5.flag()); // older versions wrote no other
-    }
-    return RecordJson.read(stored, StoredClass.class)
+    return RecordJson.read(folder.resolve(FILE_NAME), StoredClass.class)
         .filter(
             each -> each.format() == FORMAT && JavaOptions.criterion(each.criterion()).isPresent())
         .orElseThrow(

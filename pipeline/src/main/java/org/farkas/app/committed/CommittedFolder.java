@@ -180,8 +180,14 @@ public record CommittedFolder(Path out) {
         .filter(it -> it.toString().endsWith(RecordFile.ENDING) && !it.endsWith("paths.jsonl"));
   }
 
-  private String recordsHash() {
+  /** A hash of its committed records. */
+  public String recordsHash() {
     return new ContentHash().add(records().map(ContentHash::ofFile).toList()).toString();
+  }
+
+  /** Whether a run has written suites, even one that was stopped before it stored its options. */
+  public boolean hasSuites() {
+    return exists() || records().findAny().isPresent();
   }
 
   /** Whether it is as in a fresh clone. */
@@ -193,11 +199,6 @@ public record CommittedFolder(Path out) {
   /** Whether other suites were checked out since the results were made. */
   public boolean hasOutdatedResults() {
     return LastRun.read(out).filter(it -> !it.records().equals(recordsHash())).isPresent();
-  }
-
-  /** Whether its tests get strict checks unless the user says otherwise. */
-  public boolean hasStrictChecks() {
-    return stored().map(RunRecord::strictChecks).orElse(true);
   }
 
   private Optional<RunRecord> stored() {
@@ -294,17 +295,7 @@ public record CommittedFolder(Path out) {
               + " is yours, so Farkas adds no rules to it. To commit only the suites, give --out a"
               + " folder of its own.");
     }
-    return Optional.of(
-            ("%1$s now gets a .gitignore. To untrack the results that you have committed, run:"
-                    + " git rm -r -q --cached %1$s && git add %1$s")
-                .formatted(Shell.word(out.toString())))
-        .filter(
-            _ ->
-                Files.exists(out.resolve(ProjectJson.FILE_NAME))
-                    && !Files.exists(out.resolve(IGNORE))
-                    && !RecordJson.tree(out.resolve(ProjectJson.FILE_NAME))
-                        .at("/existingTests/onlyMeasured")
-                        .asBoolean());
+    return Optional.empty();
   }
 
   /** A block is known by its first line, so the team may edit the others. */

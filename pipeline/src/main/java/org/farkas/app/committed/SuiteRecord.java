@@ -56,8 +56,6 @@ public record SuiteRecord(
     INFEASIBLE,
     /** The targets that no search has decided, so that a check need not try them. */
     OPEN,
-    /** The strategy that has found a proof; earlier releases write it instead of the proof. */
-    PROOF,
     /** The name of a test whose results are not compared. */
     UNCOMPARED,
     /** The id of inputs whose test the team has deleted. */

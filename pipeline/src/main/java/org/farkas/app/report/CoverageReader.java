@@ -100,7 +100,7 @@ final class CoverageReader {
     for (JsonNode item : unit.get("items")) {
       Owner owner = owners.get(item.path("id").asText().replaceFirst("\\..*", ""));
       if (owner == null) {
-        file(unit, item).addItem(unit, item, function(unit, item));
+        file(unit, item).addItem(unit, item, item.path("function").asText());
       } else {
         owner.site().add(unit, item, owner.conditions());
       }
@@ -150,25 +150,6 @@ final class CoverageReader {
       ids.forEach(id -> owners.put(id, owner));
     }
     return owners;
-  }
-
-  /** Release 0.1.0 names the function only of decisions; what lies between two is in it too. */
-  private static String function(StoredUnit unit, JsonNode item) {
-    if (item.has("function")) {
-      return item.path("function").asText();
-    }
-    int line = item.path("line").asInt();
-    Set<String> before = new HashSet<>();
-    Set<String> after = new HashSet<>();
-    for (JsonNode each : unit.get("decisions")) {
-      if (each.path("file").equals(item.path("file"))) {
-        (each.path("line").asInt() <= line ? before : after).add(each.path("function").asText());
-      }
-    }
-    return before.stream()
-        .filter(after::contains)
-        .findFirst()
-        .orElse(unit.function() + " or its callees");
   }
 
   private void addWarnings(StoredUnit unit) {

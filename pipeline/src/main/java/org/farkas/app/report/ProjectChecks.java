@@ -121,17 +121,6 @@ final class ProjectChecks {
       addProblems(existing.path("failed"), "this test earns no coverage: ", checks);
       addProblems(existing.path("unmeasured"), "not measured: ", checks);
     }
-    // Older results have no list of untested code, which holds the failures too.
-    if (!project.has("untested")) {
-      for (JsonNode each : project.path("failures")) {
-        checks.add(
-            new Coverage.Check(
-                each.path("file").asText(),
-                false,
-                "not tested: %s [%s]"
-                    .formatted(each.path("message").asText(), each.path("code").asText())));
-      }
-    }
     for (JsonNode each : changes(project)) {
       checks.add(
           new Coverage.Check(

@@ -79,12 +79,9 @@ final class TargetMerge {
           .orElse(ResultLanguage.JUSTIFY);
     }
 
-    /** Release 0.1.0 wrote no {@code notInSuite}, but its tests tell. */
     boolean inSuite() {
-      return is("covered")
-          && !item.path("notInSuite").asBoolean()
-          && (unit.get("format").asInt() > 0 || tests().anyMatch(TestCase::inSuite));
-    }
+ return is("covered") && !item.path("notInSuite").asBoolean();
+}
   }
 
   /**

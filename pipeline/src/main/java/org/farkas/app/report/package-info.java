@@ -3,7 +3,6 @@
  * writes the reports. Start at {@link org.farkas.app.report.ReportJob}.
  *
  * <p>The package serves every language, and asks a {@link org.farkas.app.report.ResultLanguage} for
- * the rest. It decides by the kinds that results store, never by their sentences; {@link
- * org.farkas.report.json.LegacyResults} derives those kinds for older results.
+ * the rest. It decides by the kinds that results store, never by their sentences.
  */
 package org.farkas.app.report;

@@ -21,7 +21,6 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param marks what was marked besides decisions
  * @param passed the names of the passing tests
- * @param skipped missing in older files, as is {@code disabled}
  */
 @NullMarked
 public record MeasurementFile(
@@ -106,7 +105,7 @@ public record MeasurementFile(
   }
 
   private static Optional<MeasurementFile> read(Path path) {
-    return RecordJson.read(path, MeasurementFile.class, List.of("skipped", "disabled"))
+    return RecordJson.read(path, MeasurementFile.class)
         .filter(it -> it.format() == FORMAT);
   }
 

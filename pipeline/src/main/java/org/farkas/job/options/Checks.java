@@ -13,13 +13,9 @@ import org.jspecify.annotations.NullMarked;
 public record Checks(boolean allCalls, boolean strictCalls, boolean pinsValues) {
   public static final Checks BASIC = new Checks(false, false, false);
 
-  /**
-   * Reads the options.
-   *
-   * @param strictByDefault false for an output folder of an earlier release
-   */
-  public static Checks of(Settings settings, boolean strictByDefault) {
-    String strict = settings.find(Options.STRICT_CHECKS).orElse(strictByDefault ? "on" : "off");
+  /** Reads the options. */
+  public static Checks of(Settings settings) {
+    String strict = settings.find(Options.STRICT_CHECKS).orElse("on");
     return switch (strict) {
       case "off" -> BASIC;
       case "on" -> new Checks(false, true, true);

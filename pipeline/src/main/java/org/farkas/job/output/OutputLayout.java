@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Knows the files of Farkas in an output folder without its record: those that a clone or a merge
- * has brought, and those of earlier releases. A new kind of file needs an entry here only if it is
+ * has brought. A new kind of file needs an entry here only if it is
  * committed.
  */
 @NullMarked
@@ -57,17 +57,6 @@ public record OutputLayout(Path folder) implements OwnedFiles.Evidence {
           "diff\\.json", "functions",
           "existing/measurement\\.json", "marks",
           "runs/.+\\.json", "board");
-
-  private static final Pattern OF_REPORT =
-      Pattern.compile(
-          "index\\.html|report\\.(css|js)|source/.+\\.\\p{XDigit}{10}\\.html"
-              + "|coverage(-mcdc)?\\.info|(cobertura|junit)\\.xml|findings\\.sarif");
-
-  private static final Pattern OF_DIFF =
-      Pattern.compile(
-          "diff\\.(html|json|md|sarif)|differences/(certificates/.+\\.json|"
-              + UNSIGNED.pattern()
-              + ")");
 
   /** Whether the text of a file says that Farkas wrote it. */
   public static boolean isSigned(Path file) {
@@ -132,36 +121,6 @@ public record OutputLayout(Path folder) implements OwnedFiles.Evidence {
             path,
             ProjectFiles.text(file(path), StandardCharsets.ISO_8859_1)
                 .getBytes(StandardCharsets.ISO_8859_1));
-  }
-
-  @Override
-  public List<String> inherited() {
-    if (has(REPORT_STAMP)) {
-      return Stream.concat(all().filter(OF_REPORT.asMatchPredicate()), evidence()).toList();
-    }
-    return hasMembers("diff.json")
-        ? all()
-            .filter(
-                it ->
-                    OF_DIFF.matcher(it).matches()
-                        || (it.matches("differences/.+\\.(c|cpp|h|java|mk)|.+/Makefile")
-                            && isSigned(file(it))))
-            .toList()
-        : List.of();
-  }
-
-  /** The checksums of the evidence name all its files. */
-  private Stream<String> evidence() {
-    String sums = "evidence/SHA256SUMS";
-    return Stream.concat(
-        Stream.of(sums).filter(this::has),
-        ProjectFiles.text(file(sums), StandardCharsets.UTF_8)
-            .lines()
-            .map(line -> "evidence/" + line.replaceFirst("^\\S+ +", "")));
-  }
-
-  private Stream<String> all() {
-    return ProjectFiles.below(folder, "").stream().map(it -> folder.relativize(it).toString());
   }
 
   private boolean hasMembers(String path) {

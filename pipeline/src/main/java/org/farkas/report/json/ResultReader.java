@@ -13,7 +13,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.model.OpenReason;
 import org.jspecify.annotations.NullMarked;
 
-/** The only reader of {@code result.json}. It takes every format up to the current one. */
+/** The only reader of {@code result.json}.  */
 @NullMarked
 public final class ResultReader {
   private static final ObjectMapper JSON =
@@ -33,8 +33,7 @@ public final class ResultReader {
   }
 
   /**
-   * Reads all members of a result. An older one gets the members that it lacks from {@link
-   * LegacyResults}.
+   * Reads all members of a result.
    *
    * @throws DiagnosticException if it is unreadable, damaged, or of a newer format
    */
@@ -43,9 +42,7 @@ public final class ResultReader {
       throw damaged(file);
     }
     JsonNode format = root.path("format");
-    if (format.isMissingNode()) {
-      root.put("format", 0).put("language", "c");
-    } else if (!format.isInt() || format.intValue() < 1) {
+    if (!format.isInt() || format.intValue() < 1) {
       throw damaged(file);
     } else if (format.intValue() > ResultJson.FORMAT) {
       throw DiagnosticException.user(
@@ -57,7 +54,7 @@ public final class ResultReader {
     if (!root.path("items").isArray()) {
       throw damaged(file);
     }
-    return LegacyResults.upgrade(root);
+    return root;
   }
 
   private static JsonNode parse(Path file) {

@@ -1,5 +1,6 @@
 package org.farkas.app.delivery;
 
+import org.farkas.base.json.RecordJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import org.farkas.base.ContentHash;
 import org.farkas.job.queue.ProjectQueue;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
-import org.farkas.report.json.LegacyResults;
+
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -44,7 +45,7 @@ public record ModuleState(
   private static final Map<List<Object>, String> SHARED_HASHES = new ConcurrentHashMap<>();
 
   public static Optional<ModuleState> read(Path folder) {
-    return LegacyResults.read(folder.resolve(FILE_NAME), ModuleState.class)
+    return RecordJson.read(folder.resolve(FILE_NAME), ModuleState.class)
         .filter(each -> each.format() == FORMAT);
   }
 

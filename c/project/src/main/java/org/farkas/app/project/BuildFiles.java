@@ -76,21 +76,13 @@ record BuildFiles(CProject project) {
     List<SuiteBuild> listed =
         before.stream().filter(it -> makefile.contains("\n" + it.program() + ":")).toList();
     Stream.of(true, false).flatMap(it -> files(listed, it).stream()).forEach(project.files::expect);
-    expectUnconfined(listed);
+    
     deleteUnusedHeader();
     ExitStatus status = project.write(files(now, needed));
     if (!now.isEmpty()) {
       Stream.of(Makefile.FILE_NAME, CMakeLists.FILE_NAME).forEach(this::warnIfUnconfined);
     }
     return status;
-  }
-
-  private void expectUnconfined(List<SuiteBuild> listed) {
-    List<SuiteBuild> builds = sorted(listed);
-    Stream.of(true, false)
-        .map(needed -> text(Makefile.FILE_NAME, Makefile.unconfined(builds, needed)))
-        .forEach(project.files::expect);
-    project.files.expect(text(CMakeLists.FILE_NAME, CMakeLists.unconfined(builds)));
   }
 
   /** Farkas does not change a build file that the user has edited. */

@@ -30,7 +30,7 @@ public final class CMakeLists {
   private CMakeLists() {}
 
   public static String of(List<SuiteBuild> suites) {
-    StringBuilder out = new StringBuilder(unconfined(suites));
+    StringBuilder out = new StringBuilder(programs(suites));
     if (!suites.isEmpty()) {
       out.append("\n# Each suite moves to a new temporary folder, and can write only there.\n");
     }
@@ -46,11 +46,8 @@ public final class CMakeLists {
     return out.toString();
   }
 
-  /**
-   * The text that releases without {@link Confinement} wrote, which a committed folder may hold.
-   */
-  public static String unconfined(List<SuiteBuild> suites) {
-    StringBuilder out = new StringBuilder(HEAD);
+  private static String programs(List<SuiteBuild> suites) {
+StringBuilder out = new StringBuilder(HEAD);
     out.append(
         "project(farkas_tests %s)\nenable_testing()\n"
             .formatted(suites.stream().anyMatch(SuiteBuild::cpp) ? "C CXX" : "C"));

@@ -104,17 +104,6 @@ public final class Makefile {
 
   /** The text; {@code needed} is false if existing tests leave nothing for a suite to cover. */
   public static String of(List<SuiteBuild> suites, boolean needed) {
-    return of(suites, needed, confinementRules(suites));
-  }
-
-  /**
-   * The text that releases without {@link Confinement} wrote, which a committed folder may hold.
-   */
-  public static String unconfined(List<SuiteBuild> suites, boolean needed) {
-    return of(suites, needed, "");
-  }
-
-  private static String of(List<SuiteBuild> suites, boolean needed, String lastRules) {
     String none =
         needed
             ? "echo \"there are no suites: see the errors of farkas generate\"; exit 1"
@@ -147,7 +136,7 @@ public final class Makefile {
     out.append('\n').append(RULES.replace("NO_SUITES", none));
     out.append(copiesRule(suites));
     suites.forEach(suite -> rules(suite, out));
-    return out.append(lastRules).append(boards ? "endif\n" : "").toString();
+    return out.append(confinementRules(suites)).append(boards ? "endif\n" : "").toString();
   }
 
   /** Suites for the same compiler and processor share the object. */

@@ -266,10 +266,7 @@ public final class KeptSuite {
 
   /** The strategies that have found proofs for a function. */
   public List<String> proversOf(String function) {
-    return Stream.concat(
-            section(function).flatMap(it -> it.all(Fact.PROOF).stream()),
-            proofsOf(function).stream().map(it -> Strategies.proverOf(it.argument())))
-        .distinct()
+    return proofsOf(function).stream().map(it -> Strategies.proverOf(it.argument())).distinct()
         .sorted()
         .toList();
   }

@@ -204,7 +204,7 @@ public final class RecordUpdate {
         .forEach(it -> add("", it));
   }
 
-  /** The record of an earlier release gets them only together with new tests. */
+  /** A section without them gets them only together with new tests. */
   private void addConstants() {
     DecisionConstants constants = new DecisionConstants(review.code);
     sections.forEach(

@@ -170,7 +170,7 @@ final class SuiteReview {
   }
 
   /**
-   * In an edited suite of an earlier release, what Farkas would still print counts as generated.
+   * If a record has no stamps, what Farkas would still print counts as generated.
    */
   private SuiteRecord stamped() {
     SuiteText fresh = printed().map(Draft::text).orElse(SuiteText.EMPTY);

@@ -398,8 +398,8 @@ final class FunctionSearch implements SearchPasses.Unit {
   }
 
   /**
-   * Searches for the proofs that an edit has outdated, or that the record of an earlier release
-   * lacks. The strategies that found them get ample time.
+   * Searches for the proofs that an edit has outdated, or whose targets the record does not name.
+   * The strategies that found them get ample time.
    */
   void proveAgain(Set<Target> knownOpen) {
     List<String> provers = module.suite().proversOf(name);

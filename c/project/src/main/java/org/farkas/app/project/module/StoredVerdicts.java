@@ -26,7 +26,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Assumption;
-import org.farkas.report.json.LegacyResults;
+
 import org.farkas.search.RequiredPrecondition;
 import org.jspecify.annotations.NullMarked;
 
@@ -139,8 +139,8 @@ record StoredVerdicts(OpenModule module, Ledger scope, Fingerprint fingerprint) 
             .flatMap(claim -> Stream.ofNullable(byOldId.get(claim.target())))
             .map(Certificate.Claim::of)
             .toList();
-    List<Assumption> assumptions = LegacyResults.withForms(old.assumptions());
+    
     return new Certificate(
-        old.id(), old.file(), old.function(), claims, old.argument(), assumptions, old.checked());
+        old.id(), old.file(), old.function(), claims, old.argument(), old.assumptions(), old.checked());
   }
 }

@@ -57,11 +57,6 @@ public record ModuleScope(
   }
 
   public static Optional<ModuleScope> read(Path folder) {
-    JsonNode tree = RecordJson.tree(folder.resolve(FILE_NAME));
-    if (tree instanceof ObjectNode members) {
-      Stream.of("defined", "included")
-          .forEach(members::withObjectProperty); // older files lack them
-    }
-    return RecordJson.read(tree, ModuleScope.class);
+    return RecordJson.read(folder.resolve(FILE_NAME), ModuleScope.class);
   }
 }

@@ -1,5 +1,6 @@
 package org.farkas.app.project.store;
 
+import org.farkas.base.json.RecordJson;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
-import org.farkas.report.json.LegacyResults;
+
 import org.farkas.search.RequiredPrecondition;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
  * @param calls for C++, a hash of the plan of its entry; older files also have the stub calls of
  *     each test
  * @param roles by test; empty until the suite of the module is chosen
- * @param stages those that have ended since the last pass; empty in older files
+ * @param stages those that have ended since the last pass
  */
 @NullMarked
 public record FunctionState(
@@ -67,15 +68,15 @@ public record FunctionState(
     }
   }
 
-  /** Older releases did not store stages, and never went on with one. */
+  /** Delivery is the last stage, whichever ones were skipped before it. */
   public Set<Stage> finishedStages() {
-    return stages.isEmpty() || stages.contains(Stage.DELIVERY)
-        ? EnumSet.allOf(Stage.class)
-        : EnumSet.copyOf(stages);
+    Set<Stage> finished = EnumSet.allOf(Stage.class);
+    finished.removeIf(it -> !stages.contains(it) && !stages.contains(Stage.DELIVERY));
+    return finished;
   }
 
   public static Optional<FunctionState> read(Path folder) {
-    return LegacyResults.read(folder.resolve(FILE_NAME), FunctionState.class)
+    return RecordJson.read(folder.resolve(FILE_NAME), FunctionState.class)
         .filter(each -> each.format() == FORMAT);
   }
 }

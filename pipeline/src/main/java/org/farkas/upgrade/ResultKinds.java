@@ -1,4 +1,4 @@
-package org.farkas.report.json;
+package org.farkas.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
  * words here are those of earlier releases, so they stay when a message changes.
  */
 @NullMarked
-public final class LegacyResults {
+final class ResultKinds {
   private static final Pattern SIZE_HINT =
       Pattern.compile(
           "try (?:--|`)(length|string)(?: '?(\\S+)=N|: \\{\"(.*)\": N}` for function (.*) in"
@@ -41,44 +41,20 @@ public final class LegacyResults {
   /** The stored texts of the templates, with a group for each argument; filled on demand. */
   private static final Map<AssumptionTemplate, Pattern> ASSUMPTIONS = new ConcurrentHashMap<>();
 
-  private LegacyResults() {}
+  private ResultKinds() {}
 
-  /** Reads a {@code state.json} or {@code module.json}; empty if it is missing or damaged. */
-  public static <T extends Record> Optional<T> read(Path file, Class<T> type) {
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    JsonNode root = RecordJson.tree(file);
+  /** Completes the gaps of a {@code module.json}. */
+  static void addToGaps(JsonNode gaps) {
     add(
-        root.path("open"),
-        "text",
-        "remedy",
-        (text, each) -> remedy(each.path("kind").asText(), text, true));
-    add(
-        root.path("preconditions"),
-        "message",
-        "kind",
-        (text, each) -> precondition(text, each.path("subject")));
-    add(
-        root.at("/report/gaps"),
+        gaps,
         "detail",
         "unsupported",
         (text, each) ->
             each.path("kind").asText().equals("OPEN") && text.startsWith("unsupported"));
-    if (root.path("report") instanceof ObjectNode report && report.has("gaps")) {
-      report.putIfAbsent("shared", report.arrayNode());
-    }
-    if (root instanceof ObjectNode state && state.has("fingerprint") && state.has("proofs")) {
-      state.putIfAbsent("roles", state.objectNode());
-      state.putIfAbsent("stages", state.arrayNode());
-    }
-    add(root.path("build"), "program", "redirected", (_, _) -> List.of());
-    add(root.path("build"), "program", "compiler", (_, _) -> "");
-    return RecordJson.read(root, type);
   }
 
   /** Completes a {@code result.json}. */
-  static JsonNode upgrade(JsonNode root) {
+  static void addToResult(JsonNode root) {
     JsonNode items = root.path("items");
     boolean module = root.at("/unit/function").asText().isEmpty();
     add(items, "reason", "reasonKind", (text, _) -> text.replaceFirst("(?s)(:| \\().*", ""));
@@ -96,15 +72,7 @@ public final class LegacyResults {
         (text, each) -> precondition(text, each.path("parameter")));
     root.path("decisions")
         .forEach(each -> add(each.path("missing"), "reason", "cause", (text, _) -> row(text)));
-    return root;
-  }
-
-  /** Completes the assumptions of a certificate. In a newer one, at least one has a form. */
-  public static List<Assumption> withForms(List<Assumption> all) {
-    return all.stream().anyMatch(each -> each.form().isPresent())
-        ? all
-        : all.stream().map(each -> each.in(form(each.toString()))).toList();
-  }
+    }
 
   /** Derives a member from an older one, in each of the objects that lacks it. */
   private static void add(
@@ -123,7 +91,7 @@ public final class LegacyResults {
 
   private static Optional<AssumptionTemplate.Form> form(String text) {
     for (AssumptionTemplate template : AssumptionTemplate.values()) {
-      Matcher found = ASSUMPTIONS.computeIfAbsent(template, LegacyResults::pattern).matcher(text);
+      Matcher found = ASSUMPTIONS.computeIfAbsent(template, ResultKinds::pattern).matcher(text);
       if (found.matches()) {
         List<String> arguments =
             IntStream.rangeClosed(1, found.groupCount()).mapToObj(found::group).toList();
