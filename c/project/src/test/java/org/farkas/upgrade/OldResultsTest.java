@@ -1,7 +1,12 @@
-package org.farkas.report.json;
+package org.farkas.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.farkas.report.json.StoredResult;
+import org.farkas.report.json.ResultReader;
+import org.farkas.report.json.ResultJson;
+import org.farkas.base.json.RecordJson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -27,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class LegacyResultsTest {
+class OldResultsTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path RELEASED =
       Path.of("../../cli/src/test/resources/compatibility/4939df9d/out/c/modules/valve");
@@ -38,9 +43,15 @@ class LegacyResultsTest {
   @EnumSource(AssumptionTemplate.class)
   void anOlderAssumptionIsShownLikeANewOne(AssumptionTemplate template) {
     Assumption fresh = template.of("a::b, c", "4", "d");
-    List<Assumption> read = LegacyResults.withForms(List.of(fresh.in(Optional.empty())));
-    assertThat(read.getFirst().form().orElseThrow().template()).isEqualTo(template);
-    assertThat(read.getFirst().shown()).isEqualTo(fresh.shown());
+    ObjectNode result = JSON.createObjectNode();
+    result.putArray("items").addObject().putArray("assumptions").add(fresh.toString());
+
+    ResultKinds.addToResult(result);
+
+    Optional<AssumptionTemplate.Form> form =
+        RecordJson.read(result.at("/items/0/assumptionForms/0"), AssumptionTemplate.Form.class);
+    assertThat(form.orElseThrow().template()).isEqualTo(template);
+    assertThat(fresh.in(form).shown()).isEqualTo(fresh.shown());
   }
 
   @Test
@@ -63,14 +74,15 @@ class LegacyResultsTest {
     JsonNode fresh = JSON.readTree(text);
     assertThat(JsonSchema.validate(Path.of("../../docs/formats/result.schema.json"), fresh))
         .isEmpty();
-    JsonNode old = fresh.deepCopy();
+    ObjectNode old = fresh.deepCopy();
     for (String member : List.of("remedy", "assumptionForms", "cause")) {
       assertThat(old.findParents(member))
           .isNotEmpty()
           .allSatisfy(each -> ((ObjectNode) each).remove(member));
     }
     old.get("requiredPreconditions").forEach(each -> ((ObjectNode) each).remove("kind"));
-    assertThat(LegacyResults.upgrade(old)).isEqualTo(fresh);
+    OldResults.result(old);
+ assertThat(old).isEqualTo(fresh);
   }
 
   @ParameterizedTest
@@ -82,45 +94,60 @@ class LegacyResultsTest {
   })
   void olderRowsAndFaultsGetTheirKinds(String member, String text, String kind) throws IOException {
     JsonNode result =
-        LegacyResults.upgrade(
-            JSON.readTree(
+        JSON.readTree(
                 """
                 {"decisions": [{"missing": [{"reason": "%1$s"}]}], "tests": [{"fault": "%1$s"}]}
                 """
-                    .formatted(text)));
+                    .formatted(text));
+ ResultKinds.addToResult(result);
     String path =
         member.equals("tests") ? "/tests/0/faultKind" : "/decisions/0/missing/0/cause/kind";
     assertThat(result.at(path).asText()).isEqualTo(kind);
   }
 
   @Test
-  void anOlderStateKeepsItsOpenTargetsAndPreconditions() throws IOException {
-    ObjectNode state = (ObjectNode) JSON.readTree(RELEASED.resolve("limited/state.json").toFile());
-    JsonNode where = JSON.valueToTree(SourceSpan.UNKNOWN);
-    state
-        .putObject("open")
-        .putObject("d0")
-        .put("kind", "BOUND")
-        .put("text", "initial state of n")
-        .set("where", where);
-    state
-        .putArray("preconditions")
-        .addObject()
-        .put("subject", "p")
-        .put("message", "p is NULL")
-        .set("where", where);
-    Files.writeString(folder.resolve(FunctionState.FILE_NAME), state.toString());
-    FunctionState read = FunctionState.read(folder).orElseThrow();
-    assertThat(read.open().get("d0").verdict(true).reason().remedy())
-        .isEqualTo(Remedy.of(Remedy.Kind.CALLS));
-    assertThat(read.preconditions().getFirst().kind()).isEqualTo(PreconditionKind.NOT_NULL);
+  void aResultWithoutFormatGetsWhatFollowsFromIt() throws IOException {
+    String written =
+        ResultJson.write(
+            ReportSketch.mcdc(new SourceSketch().decision("a && b"))
+                .run(5, "b0 c0+ c1+ e0+")
+                .open("c0.false", new OpenReason.SolverUnknown("too hard"), SourceSpan.UNKNOWN)
+                .build());
+    Path file = Files.writeString(folder.resolve(ResultJson.FILE_NAME), written);
+    StoredResult fresh = ResultReader.read(folder).orElseThrow();
+    assertThat(new OldResults().isNeeded(folder)).isFalse();
+    ObjectNode old = (ObjectNode) JSON.readTree(written);
+    old.remove(List.of("format", "language", "sourceHash"));
+    old.get("items")
+        .forEach(item -> ((ObjectNode) item).remove(List.of("key", "function", "reasonKind")));
+
+    OldResults.result(old);
+
+    Files.writeString(file, old.toString());
+    StoredResult result = ResultReader.read(folder).orElseThrow();
+    assertThat(result.language()).isEqualTo("c");
+    assertThat(result.sourceHash()).isEmpty();
+    assertThat(result.items()).allSatisfy(item -> assertThat(item.key()).isEmpty());
+    assertThat(result.items())
+        .usingRecursiveComparison()
+        .ignoringFields("key", "function")
+        .isEqualTo(fresh.items());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"result", "module", "project", "scope", "subject"})
+  void aFileOfTheUserWithSuchANameIsNoResult(String name) throws IOException {
+    Files.writeString(folder.resolve(name + ".json"), "{\"items\": [], \"report\": {}}");
+
+    assertThat(new OldResults().isNeeded(folder)).isFalse();
   }
 
   @ParameterizedTest
   @CsvSource({"unsupported: assembly, true", "budget: time ran out, false"})
   void anOlderModuleKnowsItsUnsupportedGaps(String detail, boolean unsupported) throws IOException {
-    JsonNode state = JSON.readTree(RELEASED.resolve(ModuleReport.FILE_NAME).toFile());
+    ObjectNode state = (ObjectNode) JSON.readTree(RELEASED.resolve(ModuleReport.FILE_NAME).toFile());
     ((ObjectNode) state.at("/report/gaps/0")).put("kind", "OPEN").put("detail", detail);
+ OldResults.module(state);
     Files.writeString(folder.resolve(ModuleReport.FILE_NAME), state.toString());
     ModuleReport report = ModuleState.read(folder).orElseThrow().report();
     assertThat(report.gaps().getFirst().unsupported()).isEqualTo(unsupported);

@@ -62,25 +62,6 @@ class ResultReaderTest {
   }
 
   @Test
-  void aResultWithoutFormatGetsWhatFollowsFromIt() throws IOException {
-    ObjectNode old = (ObjectNode) new ObjectMapper().readTree(written);
-    old.remove(List.of("format", "language", "sourceHash"));
-    old.get("items")
-        .forEach(item -> ((ObjectNode) item).remove(List.of("key", "function", "reasonKind")));
-
-    StoredResult result = read(old.toString());
-
-    assertThat(result.format()).isZero();
-    assertThat(result.language()).isEqualTo("c");
-    assertThat(result.sourceHash()).isEmpty();
-    assertThat(result.items()).allSatisfy(item -> assertThat(item.key()).isEmpty());
-    assertThat(result.items())
-        .usingRecursiveComparison()
-        .ignoringFields("key", "function")
-        .isEqualTo(read(written).items());
-  }
-
-  @Test
   void aResultThatAWindowsEditorSavedIsTheSame() throws IOException {
     assertThat(read("\uFEFF" + written.replace("\n", "\r\n"))).isEqualTo(read(written));
   }
@@ -100,6 +81,7 @@ class ResultReaderTest {
         "{",
         "[]",
         "{}",
+"{\"items\": []}",
         "{\"items\": []} >>>>>>> theirs",
         "{\"format\": \"one\"}",
         "{\"format\": 0}"

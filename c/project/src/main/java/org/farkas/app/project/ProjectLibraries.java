@@ -40,28 +40,21 @@ final class ProjectLibraries {
   /** Empty if the run has no library suites. */
   static Optional<Libraries.Result> run(
       CProject project, LibraryOptions wishes, ProjectOptions options, Budget whole) {
+    Optional<LibraryAttempt> attempt =
+        Optional.of(project)
+            .filter(_ -> wishes.mode() == LibraryOptions.Mode.AUTO && options.writesSuites())
+            .map(it -> LibraryAttempt.of(it, wishes.fixtures() + " " + options.askedMillis()))
+            .filter(it -> !it.wasMade());
     boolean wanted =
-        switch (wishes.mode()) {
-          case OFF, KEEP -> false;
-          case AUTO -> isNew(project);
-          case ON -> true;
-        };
-    if (wishes.mode() == LibraryOptions.Mode.OFF
-        || (builds(project).isEmpty() && !(wanted && options.writesSuites()))) {
+        attempt.isPresent() || (wishes.mode() == LibraryOptions.Mode.ON && options.writesSuites());
+    if (wishes.mode() == LibraryOptions.Mode.OFF || (builds(project).isEmpty() && !wanted)) {
       return Optional.empty();
     }
     try (LibraryContext context = context(project, options, whole)) {
-      return Optional.of(Libraries.run(context, wishes, wanted && options.writesSuites()))
-          .filter(it -> !it.reports().isEmpty());
+      Libraries.Result result = Libraries.run(context, wishes, wanted);
+      attempt.filter(_ -> !whole.cancelled()).ifPresent(LibraryAttempt::remember);
+      return Optional.of(result).filter(it -> !it.reports().isEmpty());
     }
-  }
-
-  /** A folder that has only measurements counts as new. */
-  private static boolean isNew(CProject project) {
-    return ProjectFiles.below(project.layout.resolve(RecordFile.FOLDER), RecordFile.ENDING)
-            .isEmpty()
-        && ProjectFiles.below(project.layout.resolve(ResultFolders.MODULES), "inputs.json")
-            .isEmpty();
   }
 
   /**

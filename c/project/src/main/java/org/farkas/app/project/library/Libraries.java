@@ -218,7 +218,7 @@ public final class Libraries {
                     part.applyAsLong(group)));
   }
 
-  /** A folder that has library suites for one language gets none for the other by itself. */
+  
   private boolean wants(Language language) {
     return addsLanguages || storedLanguages.contains(language);
   }

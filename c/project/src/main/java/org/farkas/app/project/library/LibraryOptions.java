@@ -18,7 +18,7 @@ public record LibraryOptions(Mode mode, List<Fixture> fixtures) {
     OFF,
     /** Only if the output folder has some. */
     KEEP,
-    /** Also if that folder is new, and the code is built for this machine. */
+    /** Also new ones, if the code is built for this machine. */
     AUTO,
     ON
   }

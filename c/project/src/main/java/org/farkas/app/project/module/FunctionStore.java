@@ -179,7 +179,7 @@ final class FunctionStore {
     } else {
       module.engine.source().dataModel().proofObstacle().ifPresent(settings::add);
     }
-    // An earlier release may have stored proofs that do not hold for the build.
+    // Whether a proof holds also depends on the build.
     new BuildCheck(module.engine.checkable(function, options.shapes(), options.precondition()))
         .doubt()
         .filter(_ -> module.engine.source().dataModel().proofObstacle().isEmpty())
