@@ -59,7 +59,7 @@ final class GenerateCommand extends Subcommand {
     /** Also applies the options that earlier runs have stored. */
     ExitStatus runWithStoredOptions(Session session) {
       CodeUnderTest typed = CodeUnderTest.of(file, given);
-      new OutputFolders(session).openToWrite(typed.configuration().settings().get(Options.OUT));
+      new OutputFolders(session).openToGenerate(typed.configuration().settings().get(Options.OUT));
       Path path = typed.path().orElse(Path.of(""));
       Optional<StoredOptions> found = StoredOptions.of(typed.configuration().settings(), path);
       if (found.isEmpty()) {

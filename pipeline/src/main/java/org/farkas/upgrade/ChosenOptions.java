@@ -23,9 +23,9 @@ final class ChosenOptions {
     try {
       Path project = Path.of(".");
       if (folder.exists()) {
-        stored = folder.settings();
-        project = Path.of(RunRecord.resolved(out, folder.command().path()));
-      }
+        project = Path.of(folder.paths().getFirst());
+ stored = folder.settingsOfAllCode(project);
+}
       return RunConfiguration.find(stored, project, Optional.empty())
           .map(ConfigurationFile::top)
           .orElse(Settings.NONE)

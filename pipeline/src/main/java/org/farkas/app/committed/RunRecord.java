@@ -1,5 +1,6 @@
 package org.farkas.app.committed;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -31,15 +32,15 @@ import org.jspecify.annotations.NullMarked;
  * @param flags those after {@code --}
  * @param functions by the name of a function, the options that were given together with it
  * @param otherFiles the commands for other source files, if the path is one
- * @param strictChecks the default of {@code --strict-checks}; earlier releases do not write it
  */
 @NullMarked
+@JsonIgnoreProperties(ignoreUnknown = true)
 public record RunRecord(
     int format,
     String path,
     Map<String, List<String>> options,
     List<String> flags,
-    boolean strictChecks,
+    
     @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
         Map<String, Map<String, List<String>>> functions,
     @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -139,7 +140,7 @@ public record RunRecord(
                                     ? each
                                     : relative.apply(each))));
     return new RunRecord(
-        FORMAT, relative.apply(path.toString()), options, flags, true, Map.of(), List.of());
+        FORMAT, relative.apply(path.toString()), options, flags, Map.of(), List.of());
   }
 
   /**
@@ -163,15 +164,15 @@ public record RunRecord(
   }
 
   RunRecord with(Map<String, List<String>> general, Map<String, Map<String, List<String>>> own) {
-    return new RunRecord(format, path, general, flags, strictChecks, own, otherFiles);
+    return new RunRecord(format, path, general, flags,  own, otherFiles);
   }
 
   RunRecord withOtherFiles(List<RunRecord> others) {
-    return new RunRecord(format, path, options, flags, strictChecks, functions, others);
+    return new RunRecord(format, path, options, flags,  functions, others);
   }
 
   private RunRecord withFlags(List<String> others) {
-    return new RunRecord(format, path, options, others, strictChecks, functions, otherFiles);
+    return new RunRecord(format, path, options, others,  functions, otherFiles);
   }
 
   RunRecord orFlagsOf(RunRecord earlier) {

@@ -124,7 +124,7 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
             .map(Path::toString)
             .toList();
     Path folder = project.layout.resolve(ProjectLayout.module(source.name()));
-    Optional<CommittedModule> committed = project.committed(source).filter(it -> !it.derived());
+    Optional<CommittedModule> committed = project.committed(source);
     return new ReadTask(
         project.layout.root().toString(),
         source.name(),

@@ -147,7 +147,7 @@ final class ModuleStore {
     }
     if (result.blocked()) {
       // Reports compare the files with those that have run.
-      committed.filter(it -> !it.derived()).ifPresent(it -> before.forEach(project.files::adopt));
+      committed.ifPresent(it -> before.forEach(project.files::adopt));
     } else if (status == ExitStatus.DECIDED) {
       build = result.build();
       before.stream().filter(it -> !committedPaths().contains(it)).forEach(project.files::discard);
@@ -188,7 +188,7 @@ final class ModuleStore {
       kept.add(StubFallback.FILE_NAME);
     }
     if (project.functions.isEmpty()
-        && (!result.blocked() || committed.filter(CommittedModule::derived).isEmpty())) {
+        && (!result.blocked() || committed.filter(CommittedModule::lacksInputs).isEmpty())) {
       layout.out().retain(folder, kept);
     }
 

@@ -69,7 +69,13 @@ final class ModulesWithoutRecords implements Step {
                             !isCommitted
                                 || build.ownFiles(tests).stream()
                                     .anyMatch(it -> Files.isRegularFile(tests.resolve(it)))))
+        .filter(module -> !(isCommitted && hasRecordUnderOtherName(out, module)))
         .toList();
+  }
+
+  private static boolean hasRecordUnderOtherName(Path out, Path module) {
+    String file = ModuleState.read(module).map(it -> it.report().file()).orElse("");
+    return CommittedModule.in(out).stream().anyMatch(it -> it.header().file().equals(file));
   }
 
   private static ModuleHeader header(Path out, Path module, ModuleState state) {

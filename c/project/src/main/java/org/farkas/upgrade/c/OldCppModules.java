@@ -105,7 +105,7 @@ final class OldCppModules implements Step {
     for (SuiteRecord.Section section : record.sections()) {
       String function = section.function().name();
       if (section.all(Fact.INFEASIBLE).isEmpty()) {
-        proofs(module.resolve(function), function)
+        CachedProofs.in(module.resolve(function), function)
             .forEach(it -> section.add(Fact.INFEASIBLE, ProofHintJson.write(it, function)));
       }
     }
@@ -131,33 +131,6 @@ final class OldCppModules implements Step {
           }
         });
     return new SuiteText(texts);
-  }
-
-  private static List<ProofHint> proofs(Path folder, String function) {
-    Map<String, List<String>> targets =
-        RecordJson.tree(folder.resolve(FunctionState.FILE_NAME))
-            .path("proofs")
-            .propertyStream()
-            .collect(
-                Collectors.groupingBy(
-                    it -> it.getValue().path("certificate").asText(),
-                    TreeMap::new,
-                    Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
-    return targets.entrySet().stream()
-        .map(
-            it ->
-                proof(folder.resolve(CertificateFiles.path(it.getKey())), function, it.getValue()))
-        .toList();
-  }
-
-  /** Without a readable certificate, the checker tries to follow all paths. */
-  private static ProofHint proof(Path file, String function, List<String> targets) {
-    try {
-      Certificate old = CertificateReader.read(ProjectFiles.text(file, StandardCharsets.UTF_8));
-      return new ProofHint(old.function(), targets, old.argument());
-    } catch (DiagnosticException _) {
-      return new ProofHint(function, targets, Certificate.Exhaustion.WITHOUT_TREE);
-    }
   }
 
   /** The file of the inputs stays without tests, because it says how the function was built. */

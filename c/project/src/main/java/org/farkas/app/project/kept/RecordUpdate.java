@@ -81,9 +81,16 @@ public final class RecordUpdate {
                     || update.kept.section(it.name()).findAny().isPresent())
         .forEach(it -> sections.put(it.name(), Section.of(it)));
     changed.addAll(functions.searched());
-    if (update.kept.committed.filter(it -> !it.derived()).isPresent()) {
+    if (update.kept.committed.isPresent()) {
       changed.retainAll(sections.keySet());
       review.record.sections().forEach(it -> changed.remove(it.function().name()));
+      // A section without a signature has no lines for faults and open targets either.
+      update.kept.committed.get().record().sections().stream()
+          .map(Section::function)
+          .filter(it -> it.equals(Signature.named(it.name())))
+          .map(Signature::name)
+          .filter(it -> sections.containsKey(it) && functions.searched().contains(it))
+          .forEach(changed::add);
     }
     review.record.sections().forEach(this::keepTests);
     update.added.forEach(

@@ -39,18 +39,16 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param name of the module when they were written
  * @param files those of its suite that exist, by name, with one byte in each char
- * @param derived whether the record comes from the results of a release that wrote none
  */
 @NullMarked
 public record CommittedModule(
     String name,
     SuiteRecord record,
     ModuleHeader header,
-    Map<String, String> files,
-    boolean derived) {
+    Map<String, String> files) {
   /** All modules of an output folder. */
   public static List<CommittedModule> in(Path out) {
-    SortedMap<String, CommittedModule> all = new TreeMap<>();
+    List<CommittedModule> all = new ArrayList<>();
     RecordFile.in(out)
         .forEach(
             (name, record) -> {
@@ -59,23 +57,15 @@ public record CommittedModule(
                     ModuleHeader.of(record)
                         .orElseThrow(
                             () -> RecordFile.damaged(out.resolve(RecordFile.path(name)) + ":1"));
-                all.put(name, new CommittedModule(name, record, header, read(out, header), false));
+                all.add(of(out, name, record, header));
               }
             });
-    for (Path folder : ResultFolders.in(out.resolve(ProjectLayout.MODULES))) {
-      all.computeIfAbsent(
-          String.valueOf(folder.getFileName()),
-          _ ->
-              ModuleState.read(folder)
-                  .filter(state -> !state.build().isEmpty())
-                  .map(state -> derived(out, folder, state))
-                  // Without these files, the folder is a cache from another branch.
-                  .filter(
-                      it ->
-                          !it.files.isEmpty() || !Files.isDirectory(out.resolve(RecordFile.FOLDER)))
-                  .orElse(null));
-    }
-    return List.copyOf(all.values());
+    return all;
+  }
+
+  /** The module of a record, with the files that its header names. */
+  public static CommittedModule of(Path out, String name, SuiteRecord record, ModuleHeader header) {
+    return new CommittedModule(name, record, header, read(out, header));
   }
 
   private static Map<String, String> read(Path out, ModuleHeader header) {
@@ -88,69 +78,15 @@ public record CommittedModule(
                 it -> it, it -> ProjectFiles.text(tests.resolve(it), StandardCharsets.ISO_8859_1)));
   }
 
-  /** An edited suite gets no stamps, because only printing it again shows what was edited. */
-  private static CommittedModule derived(Path out, Path folder, ModuleState state) {
-    Optional<StoredSuite> any = StoredEntries.suites(folder).findFirst();
-    ModuleHeader header =
-        new ModuleHeader(
-            out.relativize(folder)
-                .resolve(RecordJson.tree(folder.resolve(Outline.FILE_NAME)).path("root").asText())
-                .normalize()
-                .toString(),
-            state.report().file(),
-            state.report().functions().stream()
-                .map(ModuleReport.FunctionEntry::file)
-                .distinct()
-                .toList(),
-            state.build(),
-            any.map(
-                    it ->
-                        ModuleHeader.program(
-                            it.flags(),
-                            it.settings().getOrDefault(InputsFile.OTHERS, "").lines().toList()))
-                .orElse(""),
-            /* allCalls= */ false,
-            List.of());
-    Map<String, String> files = read(out, header);
-    SuiteText text = text(files);
-    EditableFiles manifest = new EditableFiles(out, false);
-    boolean edited =
-        files.keySet().stream().anyMatch(it -> manifest.isEdited(ProjectLayout.TESTS + "/" + it));
-    List<SuiteRecord.Section> sections =
-        ResultFolders.in(folder).stream()
-            .map(it -> SuiteRecord.Section.of(Signature.named(String.valueOf(it.getFileName()))))
-            .toList();
-    for (String test : text.tests()) {
-      sections.stream()
-          .filter(it -> test.startsWith("test_" + it.function().name() + "_"))
-          .max(Comparator.comparingInt(it -> it.function().name().length()))
-          .ifPresent(
-              it ->
-                  it.entries()
-                      .add(
-                          new SuiteRecord.Entry(
-                              test,
-                              "",
-                              edited ? "" : text.stampOf(test),
-                              JsonNodeFactory.instance.nullNode())));
-    }
-    SuiteRecord record =
-        new SuiteRecord(
-            header.json(),
-            List.of(),
-            edited ? Set.of() : Ownership.NONE.generatedIn(text),
-            sections);
-    return new CommittedModule(String.valueOf(folder.getFileName()), record, header, files, true);
-  }
-
-  private static SuiteText text(Map<String, String> files) {
+  public SuiteText text() {
     Map<String, String> plain = new HashMap<>(files);
     plain.replaceAll((_, text) -> text.replace("\r\n", "\n"));
     return new SuiteText(plain);
   }
 
-  public SuiteText text() {
-    return text(files);
+  /** Whether only the cached results can have the inputs of some of its tests. */
+  public boolean lacksInputs() {
+    return record.tests().anyMatch(it -> it.scenario().isNull());
   }
 
   public Optional<SuiteBuild> build() {

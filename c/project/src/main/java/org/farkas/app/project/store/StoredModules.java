@@ -48,7 +48,7 @@ public final class StoredModules {
       if (names.containsKey(file)
           || !isGone(each.header().file())
           || Files.exists(layout.resolve(each.header().root()).resolve(file))) {
-        byFile.merge(file, each, (one, other) -> one.derived() ? other : one);
+        byFile.putIfAbsent(file, each);
       } else {
         orphans.add(each);
       }
