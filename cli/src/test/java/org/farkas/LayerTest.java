@@ -8,9 +8,17 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.testing.Modules;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -18,6 +26,9 @@ import org.junit.jupiter.api.TestFactory;
 /** The product keeps to the layers, and the rules notice when code does not. */
 class LayerTest {
   private static final String PLANTED = "org.farkas.planted";
+
+  /** These classes deal with stored text that no conversion can change. The list must not grow. */
+  private static final List<String> MAY_NAME_RELEASES = List.of("OptionSources");
 
   @TestFactory
   Stream<DynamicTest> theProductKeepsTo() {
@@ -43,6 +54,27 @@ class LayerTest {
                             .map(JavaClass::getSimpleName))
                     .containsExactly("TestFramework"));
     return Stream.concat(layers, Stream.of(deadlocks));
+  }
+
+  /** Code that reads an older format says which releases wrote it, so their names give it away. */
+  @Test
+  void onlyUpgradeKnowsEarlierReleases() throws IOException {
+    Predicate<String> namesARelease =
+        Pattern.compile(
+                "(?i)\\b(fd83ee40|4939df9d|c591462f|4be7d481|ba59f508|0\\.1\\.0|legacy)\\b"
+                    + "|(earlier|older|former|previous)[\\s*/]+(releases?\\b(?! of the JDK)|Farkas)"
+                    + "|released[\\s*/]+(version|result)|older[\\s*/]+(files|manifests|formats)"
+                    + "|(suites|results|certificates) of (earlier|early|older) versions")
+            .asPredicate();
+    assertThat("// Older files lack it.").matches(namesARelease);
+    List<String> naming = new ArrayList<>();
+    for (Path file : Modules.files("src/main/java")) {
+      if (!file.toString().matches(".*org/farkas/(upgrade|benchmarks)/.*")
+          && namesARelease.test(Files.readString(file))) {
+        naming.add(file.getFileName().toString().replace(".java", ""));
+      }
+    }
+    assertThat(naming).isSubsetOf(MAY_NAME_RELEASES);
   }
 
   /** Two threads that first use such a type and its subtype wait for each other (JLS 12.4.2). */

@@ -212,7 +212,7 @@ class OneOwnerTest {
             "MergeCommand",
             "ModuleServices",
             "OldBuild",
-"OldFolder",
+            "OldFolder",
             "OutputFolder",
             "ScratchFolder",
             "SuiteFormatter",

@@ -150,7 +150,7 @@ final class DiffCommand extends Subcommand {
     Path usual = code.configuration().settings().get(Options.OUT);
     Path out = given.find(Options.OUT).orElse(usual.resolve(FOLDER));
     OutputFolders.openToCompare(out);
- Path root = ProjectSources.home(file.path());
+    Path root = ProjectSources.home(file.path());
     try (Versions versions = new Versions(old, root, ProjectFiles.real(out))) {
       if (versions.isOnOtherBranch) {
         session

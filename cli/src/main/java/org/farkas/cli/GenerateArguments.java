@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
-import org.farkas.app.committed.CommittedFolder;
 import org.farkas.cli.options.CriterionArgument;
 import org.farkas.cli.strategy.StrategyArguments;
 import org.farkas.criteria.Criterion;

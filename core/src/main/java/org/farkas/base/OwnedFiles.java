@@ -29,8 +29,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Before Farkas writes a file, it adds the path to the folder's {@link #RECORD}, so an
  * interrupted run leaves no unknown file. The record is never committed. Committed files are
- * therefore known by other {@link Evidence}. A symbolic link always belongs
- * to the user. Paths are relative to the folder. All methods are safe for several threads.
+ * therefore known by other {@link Evidence}. A symbolic link always belongs to the user. Paths are
+ * relative to the folder. All methods are safe for several threads.
  */
 @NullMarked
 public final class OwnedFiles {
@@ -57,8 +57,7 @@ public final class OwnedFiles {
     default boolean recognises(String path) {
       return false;
     }
-
-    }
+  }
 
   private final Path folder;
   private final Evidence evidence;
@@ -368,7 +367,9 @@ public final class OwnedFiles {
       return byFolder.computeIfAbsent(
           holder,
           _ ->
-              ProjectFiles.text(holder.resolve(RECORD), StandardCharsets.UTF_8).lines().collect(Collectors.toSet()));
+              ProjectFiles.text(holder.resolve(RECORD), StandardCharsets.UTF_8)
+                  .lines()
+                  .collect(Collectors.toSet()));
     }
 
     void update(List<String> added, List<String> removed) throws IOException {

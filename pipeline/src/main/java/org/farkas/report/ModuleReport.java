@@ -3,7 +3,6 @@ package org.farkas.report;
 import java.util.List;
 import java.util.SortedMap;
 import org.farkas.base.SourceSpan;
-import org.farkas.base.json.AddedLater;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -3,7 +3,6 @@ package org.farkas.upgrade;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.farkas.app.committed.CommittedFolder;
-import org.farkas.app.committed.RunRecord;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.DebugLog;
@@ -24,9 +23,10 @@ final class ChosenOptions {
       Path project = Path.of(".");
       if (folder.exists()) {
         project = Path.of(folder.paths().getFirst());
- stored = folder.settingsOfAllCode(project);
-}
+        stored = folder.settingsOfAllCode(project);
+      }
       return RunConfiguration.find(stored, project, Optional.empty())
+          .map(RemovedOptions::readConfiguration)
           .map(ConfigurationFile::top)
           .orElse(Settings.NONE)
           .overriddenBy(stored);

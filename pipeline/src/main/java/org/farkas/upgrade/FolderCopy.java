@@ -82,7 +82,7 @@ final class FolderCopy implements AutoCloseable {
 
   private <T> T replace(Map<String, String> results, T result) {
     new UnrecordedFiles(out.resolve(REPORT)).record();
- Map<String, String> old = results(out);
+    Map<String, String> old = results(out);
     results.forEach(
         (name, hash) -> {
           if (!hash.equals(old.get(name))) {

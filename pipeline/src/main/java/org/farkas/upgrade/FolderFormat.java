@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.farkas.app.committed.LastRun;
 import org.farkas.app.committed.RunRecord;
-import org.farkas.base.json.JsonText;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.Manifest;
 import org.jspecify.annotations.NullMarked;

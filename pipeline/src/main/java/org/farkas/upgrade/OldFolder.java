@@ -1,16 +1,16 @@
 package org.farkas.upgrade;
 
-import org.farkas.job.output.Manifest;
-import org.farkas.base.json.RecordJson;
-import org.farkas.base.json.JsonText;
-import org.farkas.base.OwnedFiles;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.charset.StandardCharsets;
 import java.io.IOException;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.farkas.base.Budget;
+import org.farkas.base.OwnedFiles;
+import org.farkas.base.json.JsonText;
+import org.farkas.base.json.RecordJson;
 import org.farkas.job.UserInterface;
+import org.farkas.job.output.Manifest;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.jspecify.annotations.NullMarked;

@@ -29,12 +29,18 @@ final class OldResults implements Step {
   /** By its path in the folder of a run or unit, what completes a file. */
   private static final Map<String, Consumer<ObjectNode>> COMPLETIONS =
       Map.of(
-          ResultJson.FILE_NAME, OldResults::result,
-          ModuleReport.FILE_NAME, OldResults::module,
-          ProjectJson.FILE_NAME, OldResults::project,
-          MeasurementFile.PATH, OldResults::measurement,
-          "scope.json", OldResults::scope,
-          "subject.json", OldResults::subject);
+          ResultJson.FILE_NAME,
+          OldResults::result,
+          ModuleReport.FILE_NAME,
+          OldResults::module,
+          ProjectJson.FILE_NAME,
+          OldResults::project,
+          MeasurementFile.PATH,
+          OldResults::measurement,
+          "scope.json",
+          OldResults::scope,
+          "subject.json",
+          OldResults::subject);
 
   private record Completed(Path file, ObjectNode json) {}
 
@@ -50,7 +56,9 @@ final class OldResults implements Step {
 
   private static Stream<Completed> completed(Path out) {
     return Stream.of(
-            List.of(out), ResultFolders.in(out), ResultFolders.in(out.resolve(ResultFolders.MODULES)))
+            List.of(out),
+            ResultFolders.in(out),
+            ResultFolders.in(out.resolve(ResultFolders.MODULES)))
         .flatMap(List::stream)
         .flatMap(
             unit ->
@@ -82,8 +90,9 @@ final class OldResults implements Step {
   private static void itemOfFirstRelease(ObjectNode item, JsonNode result) {
     Set<String> inSuite =
         objects(result.path("tests"))
-            .filter(it -> !it.hasNonNull("fault") && it.path("program").asText().endsWith("compared"))
-.map(it -> it.path("id").asText())
+            .filter(
+                it -> !it.hasNonNull("fault") && it.path("program").asText().endsWith("compared"))
+            .map(it -> it.path("id").asText())
             .collect(Collectors.toSet());
     if (item.path("verdict").asText().equals("covered")
         && item.path("tests").valueStream().map(JsonNode::asText).noneMatch(inSuite::contains)) {
@@ -134,7 +143,8 @@ final class OldResults implements Step {
             .put("file", failure.path("file").asText())
             .put(
                 "reason",
-                "%s [%s]".formatted(failure.path("message").asText(), failure.path("code").asText()))
+                "%s [%s]"
+                    .formatted(failure.path("message").asText(), failure.path("code").asText()))
             .put("targets", 1)
             .put("estimated", true)
             .putObject("byCriterion");

@@ -2,8 +2,6 @@ package org.farkas.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +14,6 @@ import java.util.stream.IntStream;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.MissingRowExplanation.Cause;
 import org.farkas.criteria.MissingRowExplanation.Kind;
-import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.PreconditionKind;
 import org.farkas.model.Remedy;
@@ -72,7 +69,7 @@ final class ResultKinds {
         (text, each) -> precondition(text, each.path("parameter")));
     root.path("decisions")
         .forEach(each -> add(each.path("missing"), "reason", "cause", (text, _) -> row(text)));
-    }
+  }
 
   /** Derives a member from an older one, in each of the objects that lacks it. */
   private static void add(

@@ -1,7 +1,5 @@
 package org.farkas.upgrade;
 
-import org.farkas.base.Shell;
-import org.farkas.app.committed.LastRun;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +11,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.app.committed.CommittedFolder;
+import org.farkas.app.committed.LastRun;
 import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.Shell;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.Manifest;
 import org.farkas.job.output.OutputLock;
@@ -36,10 +36,10 @@ public final class Upgrade {
    */
   public Upgrade(List<Step> ofLanguages, UserInterface user, Budget budget) {
     List<Step> all = new ArrayList<>();
- all.add(new BasicChecks());
+    all.add(new BasicChecks());
     all.add(new StoredOptionNames());
     all.add(new OldResults());
- all.addAll(ofLanguages);
+    all.addAll(ofLanguages);
     all.add(new FolderFormat());
     this.steps = List.copyOf(all);
     this.user = user;
@@ -50,8 +50,7 @@ public final class Upgrade {
   public void inPlace(Path out) {
     if (isOld(out)) {
       OutputLock.holding(out, () -> convert(new OldFolder(out, false, user, budget)));
- adviseOnGit(out);
-      
+      adviseOnGit(out);
     }
   }
 

@@ -2,11 +2,6 @@ package org.farkas.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.farkas.report.json.StoredResult;
-import org.farkas.report.json.ResultReader;
-import org.farkas.report.json.ResultJson;
-import org.farkas.base.json.RecordJson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,21 +11,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.app.delivery.ModuleState;
-import org.farkas.app.project.store.FunctionState;
 import org.farkas.base.SourceSpan;
+import org.farkas.base.json.RecordJson;
 import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.OpenReason;
 import org.farkas.model.PreconditionKind;
-import org.farkas.model.Remedy;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ReportSketch;
+import org.farkas.report.json.JsonSchema;
+import org.farkas.report.json.ResultJson;
+import org.farkas.report.json.ResultReader;
+import org.farkas.report.json.StoredResult;
 import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OldResultsTest {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -82,7 +81,7 @@ class OldResultsTest {
     }
     old.get("requiredPreconditions").forEach(each -> ((ObjectNode) each).remove("kind"));
     OldResults.result(old);
- assertThat(old).isEqualTo(fresh);
+    assertThat(old).isEqualTo(fresh);
   }
 
   @ParameterizedTest
@@ -95,11 +94,11 @@ class OldResultsTest {
   void olderRowsAndFaultsGetTheirKinds(String member, String text, String kind) throws IOException {
     JsonNode result =
         JSON.readTree(
-                """
-                {"decisions": [{"missing": [{"reason": "%1$s"}]}], "tests": [{"fault": "%1$s"}]}
-                """
-                    .formatted(text));
- ResultKinds.addToResult(result);
+            """
+            {"decisions": [{"missing": [{"reason": "%1$s"}]}], "tests": [{"fault": "%1$s"}]}
+            """
+                .formatted(text));
+    ResultKinds.addToResult(result);
     String path =
         member.equals("tests") ? "/tests/0/faultKind" : "/decisions/0/missing/0/cause/kind";
     assertThat(result.at(path).asText()).isEqualTo(kind);
@@ -145,9 +144,10 @@ class OldResultsTest {
   @ParameterizedTest
   @CsvSource({"unsupported: assembly, true", "budget: time ran out, false"})
   void anOlderModuleKnowsItsUnsupportedGaps(String detail, boolean unsupported) throws IOException {
-    ObjectNode state = (ObjectNode) JSON.readTree(RELEASED.resolve(ModuleReport.FILE_NAME).toFile());
+    ObjectNode state =
+        (ObjectNode) JSON.readTree(RELEASED.resolve(ModuleReport.FILE_NAME).toFile());
     ((ObjectNode) state.at("/report/gaps/0")).put("kind", "OPEN").put("detail", detail);
- OldResults.module(state);
+    OldResults.module(state);
     Files.writeString(folder.resolve(ModuleReport.FILE_NAME), state.toString());
     ModuleReport report = ModuleState.read(folder).orElseThrow().report();
     assertThat(report.gaps().getFirst().unsupported()).isEqualTo(unsupported);

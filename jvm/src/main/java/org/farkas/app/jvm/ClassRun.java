@@ -35,7 +35,6 @@ import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
-
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 

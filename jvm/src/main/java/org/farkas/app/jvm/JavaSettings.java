@@ -62,7 +62,7 @@ public final class JavaSettings {
         settings.has(Options.BUDGET),
         settings.convert(all -> all.all(Options.FIXTURES).stream().map(Fixture::parse).toList()),
         settings.convert(Samples::of),
-        settings.convert(all -> Checks.of(all, true)).allCalls(),
+        settings.convert(all -> Checks.of(all)).allCalls(),
         settings.convert(JavaSettings::framework),
         settings.get(Options.INSTALL),
         settings.get(Options.ALLOW_EFFECTS),

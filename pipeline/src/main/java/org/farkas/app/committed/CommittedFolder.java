@@ -15,7 +15,6 @@ import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.OwnedFiles;
 import org.farkas.base.ProjectFiles;
-import org.farkas.base.Shell;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;

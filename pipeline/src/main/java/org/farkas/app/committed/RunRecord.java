@@ -40,7 +40,6 @@ public record RunRecord(
     String path,
     Map<String, List<String>> options,
     List<String> flags,
-    
     @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
         Map<String, Map<String, List<String>>> functions,
     @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -164,15 +163,15 @@ public record RunRecord(
   }
 
   RunRecord with(Map<String, List<String>> general, Map<String, Map<String, List<String>>> own) {
-    return new RunRecord(format, path, general, flags,  own, otherFiles);
+    return new RunRecord(format, path, general, flags, own, otherFiles);
   }
 
   RunRecord withOtherFiles(List<RunRecord> others) {
-    return new RunRecord(format, path, options, flags,  functions, others);
+    return new RunRecord(format, path, options, flags, functions, others);
   }
 
   private RunRecord withFlags(List<String> others) {
-    return new RunRecord(format, path, options, others,  functions, otherFiles);
+    return new RunRecord(format, path, options, others, functions, otherFiles);
   }
 
   RunRecord orFlagsOf(RunRecord earlier) {

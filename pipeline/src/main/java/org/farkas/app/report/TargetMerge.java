@@ -80,8 +80,8 @@ final class TargetMerge {
     }
 
     boolean inSuite() {
- return is("covered") && !item.path("notInSuite").asBoolean();
-}
+      return is("covered") && !item.path("notInSuite").asBoolean();
+    }
   }
 
   /**

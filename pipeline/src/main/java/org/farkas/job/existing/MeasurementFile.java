@@ -105,8 +105,7 @@ public record MeasurementFile(
   }
 
   private static Optional<MeasurementFile> read(Path path) {
-    return RecordJson.read(path, MeasurementFile.class)
-        .filter(it -> it.format() == FORMAT);
+    return RecordJson.read(path, MeasurementFile.class).filter(it -> it.format() == FORMAT);
   }
 
   private static DiagnosticException damaged(Path path) {

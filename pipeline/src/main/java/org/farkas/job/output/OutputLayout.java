@@ -15,8 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Knows the files of Farkas in an output folder without its record: those that a clone or a merge
- * has brought. A new kind of file needs an entry here only if it is
- * committed.
+ * has brought. A new kind of file needs an entry here only if it is committed.
  */
 @NullMarked
 public record OutputLayout(Path folder) implements OwnedFiles.Evidence {

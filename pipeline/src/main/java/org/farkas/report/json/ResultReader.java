@@ -13,7 +13,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.model.OpenReason;
 import org.jspecify.annotations.NullMarked;
 
-/** The only reader of {@code result.json}.  */
+/** The only reader of {@code result.json}. */
 @NullMarked
 public final class ResultReader {
   private static final ObjectMapper JSON =

@@ -1,6 +1,5 @@
 package org.farkas.app.delivery;
 
-import org.farkas.base.json.RecordJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.farkas.base.ContentHash;
+import org.farkas.base.json.RecordJson;
 import org.farkas.job.queue.ProjectQueue;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
-
 import org.jspecify.annotations.NullMarked;
 
 /**

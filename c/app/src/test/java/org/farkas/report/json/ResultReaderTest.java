@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +80,7 @@ class ResultReaderTest {
         "{",
         "[]",
         "{}",
-"{\"items\": []}",
+        "{\"items\": []}",
         "{\"items\": []} >>>>>>> theirs",
         "{\"format\": \"one\"}",
         "{\"format\": 0}"

@@ -76,7 +76,7 @@ record BuildFiles(CProject project) {
     List<SuiteBuild> listed =
         before.stream().filter(it -> makefile.contains("\n" + it.program() + ":")).toList();
     Stream.of(true, false).flatMap(it -> files(listed, it).stream()).forEach(project.files::expect);
-    
+
     deleteUnusedHeader();
     ExitStatus status = project.write(files(now, needed));
     if (!now.isEmpty()) {

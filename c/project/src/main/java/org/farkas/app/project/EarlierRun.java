@@ -88,7 +88,7 @@ final class EarlierRun {
     BuildToolchain toolchain = BuildToolchain.of(Language.of(source.file()), flags);
     hash.add(toolchain.identity()).add(new TreeMap<>(toolchain.macros()).toString());
     hash.add(project.headerPlaces.of(request.withFlags()));
-    
+
     hash.add(layout.relative(layout.resolve("")).toString());
     hash.add(options.general().format().map(SuiteFormat::name).orElse(""));
     new TreeMap<>(options.settings())

@@ -38,7 +38,9 @@ record LibraryAttempt(CProject project, String key) {
     return ProjectFiles.text(project.layout.resolve(FILE), StandardCharsets.UTF_8).equals(key)
         && project.chosen.stream()
             .flatMap(
-                it -> ModuleState.read(project.layout.resolve(ProjectLayout.module(it.name()))).stream())
+                it ->
+                    ModuleState.read(project.layout.resolve(ProjectLayout.module(it.name())))
+                        .stream())
             .allMatch(it -> it.inputs().isEmpty() || it.hasSameSources(project.root()));
   }
 

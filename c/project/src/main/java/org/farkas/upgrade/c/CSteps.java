@@ -16,6 +16,11 @@ public final class CSteps {
    * @param engines for a step that must read the sources
    */
   public static List<Step> all(UnitEngine.Factory engines) {
-return List.of(new RecordsWithoutProofs(), new ModulesWithoutRecords(), new EditionHeaders(), new OldCppModules(), new UnconfinedBuildFiles());
-}
+    return List.of(
+        new RecordsWithoutProofs(),
+        new ModulesWithoutRecords(),
+        new EditionHeaders(),
+        new OldCppModules(),
+        new UnconfinedBuildFiles());
+  }
 }

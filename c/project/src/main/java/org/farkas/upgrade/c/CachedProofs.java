@@ -32,7 +32,9 @@ final class CachedProofs {
                     TreeMap::new,
                     Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
     return targets.entrySet().stream()
-        .map(it -> proof(folder.resolve(CertificateFiles.path(it.getKey())), function, it.getValue()))
+        .map(
+            it ->
+                proof(folder.resolve(CertificateFiles.path(it.getKey())), function, it.getValue()))
         .toList();
   }
 

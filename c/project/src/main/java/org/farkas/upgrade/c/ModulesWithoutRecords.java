@@ -85,7 +85,10 @@ final class ModulesWithoutRecords implements Step {
             .normalize()
             .toString(),
         state.report().file(),
-        state.report().functions().stream().map(ModuleReport.FunctionEntry::file).distinct().toList(),
+        state.report().functions().stream()
+            .map(ModuleReport.FunctionEntry::file)
+            .distinct()
+            .toList(),
         state.build(),
         StoredEntries.suites(module)
             .findFirst()

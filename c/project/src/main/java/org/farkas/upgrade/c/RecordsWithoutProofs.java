@@ -32,7 +32,8 @@ final class RecordsWithoutProofs implements Step {
   public void convert(OldFolder folder) {
     for (Path file : records(folder.out())) {
       folder.store(
-          file, LINE.matcher(text(file)).replaceAll(it -> Matcher.quoteReplacement(line(it.group(1)))));
+          file,
+          LINE.matcher(text(file)).replaceAll(it -> Matcher.quoteReplacement(line(it.group(1)))));
     }
   }
 

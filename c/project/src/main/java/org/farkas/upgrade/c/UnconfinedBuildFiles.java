@@ -69,7 +69,8 @@ final class UnconfinedBuildFiles implements Step {
 
   /** A Makefile for boards closes its switch after the rules. */
   private static String withoutNewRules(String text) {
-    return text.substring(0, text.indexOf(NEW_RULES)) + (text.endsWith("\nendif\n") ? "endif\n" : "");
+    return text.substring(0, text.indexOf(NEW_RULES))
+        + (text.endsWith("\nendif\n") ? "endif\n" : "");
   }
 
   private static String path(String name) {

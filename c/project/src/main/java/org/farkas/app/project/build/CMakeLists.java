@@ -47,7 +47,7 @@ public final class CMakeLists {
   }
 
   private static String programs(List<SuiteBuild> suites) {
-StringBuilder out = new StringBuilder(HEAD);
+    StringBuilder out = new StringBuilder(HEAD);
     out.append(
         "project(farkas_tests %s)\nenable_testing()\n"
             .formatted(suites.stream().anyMatch(SuiteBuild::cpp) ? "C CXX" : "C"));

@@ -266,7 +266,9 @@ public final class KeptSuite {
 
   /** The strategies that have found proofs for a function. */
   public List<String> proversOf(String function) {
-    return proofsOf(function).stream().map(it -> Strategies.proverOf(it.argument())).distinct()
+    return proofsOf(function).stream()
+        .map(it -> Strategies.proverOf(it.argument()))
+        .distinct()
         .sorted()
         .toList();
   }

@@ -169,9 +169,7 @@ final class SuiteReview {
     return printer(draft.map(Draft::build)).print(tests).map(it -> it.like(draft));
   }
 
-  /**
-   * If a record has no stamps, what Farkas would still print counts as generated.
-   */
+  /** If a record has no stamps, what Farkas would still print counts as generated. */
   private SuiteRecord stamped() {
     SuiteText fresh = printed().map(Draft::text).orElse(SuiteText.EMPTY);
     record = record.restamped(fresh, Ownership.NONE);

@@ -218,7 +218,6 @@ public final class Libraries {
                     part.applyAsLong(group)));
   }
 
-  
   private boolean wants(Language language) {
     return addsLanguages || storedLanguages.contains(language);
   }

@@ -25,8 +25,6 @@ import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.model.Assumption;
-
 import org.farkas.search.RequiredPrecondition;
 import org.jspecify.annotations.NullMarked;
 
@@ -139,8 +137,14 @@ record StoredVerdicts(OpenModule module, Ledger scope, Fingerprint fingerprint) 
             .flatMap(claim -> Stream.ofNullable(byOldId.get(claim.target())))
             .map(Certificate.Claim::of)
             .toList();
-    
+
     return new Certificate(
-        old.id(), old.file(), old.function(), claims, old.argument(), old.assumptions(), old.checked());
+        old.id(),
+        old.file(),
+        old.function(),
+        claims,
+        old.argument(),
+        old.assumptions(),
+        old.checked());
   }
 }

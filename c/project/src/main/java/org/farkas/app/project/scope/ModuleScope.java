@@ -1,12 +1,9 @@
 package org.farkas.app.project.scope;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
 import org.farkas.report.Untested;

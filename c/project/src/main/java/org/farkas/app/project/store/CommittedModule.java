@@ -1,37 +1,26 @@
 package org.farkas.app.project.store;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.RecordFile;
-import org.farkas.app.committed.Signature;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.committed.text.SuiteText;
-import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.ProjectFiles;
-import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.EditableFiles;
-import org.farkas.job.output.ResultFolders;
 import org.farkas.job.project.ProjectOptions;
-import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
-import org.farkas.report.Outline;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -42,10 +31,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record CommittedModule(
-    String name,
-    SuiteRecord record,
-    ModuleHeader header,
-    Map<String, String> files) {
+    String name, SuiteRecord record, ModuleHeader header, Map<String, String> files) {
   /** All modules of an output folder. */
   public static List<CommittedModule> in(Path out) {
     List<CommittedModule> all = new ArrayList<>();

@@ -1,6 +1,5 @@
 package org.farkas.app.project.store;
 
-import org.farkas.base.json.RecordJson;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -9,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.app.project.function.Stage;
 import org.farkas.base.SourceSpan;
+import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
-
 import org.farkas.search.RequiredPrecondition;
 import org.jspecify.annotations.NullMarked;
 
