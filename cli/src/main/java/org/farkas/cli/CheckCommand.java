@@ -162,7 +162,7 @@ final class CheckCommand extends Subcommand {
 
   private static ExitStatus check(
       Session session, Path out, Optional<String> path, Settings given, boolean asked) {
-    List<String> paths = path.map(List::of).orElseGet(() -> new CommittedFolder(out).paths());
+    List<String> paths = path.map(List::of).orElseGet(() -> new CommittedFolder(out).paths(given));
     ExitStatus status = ExitStatus.DECIDED;
     for (String each : paths) {
       status = status.and(checkPath(session, out, each, given, asked));

@@ -145,6 +145,7 @@ class JavaBuildsTest extends ProjectFixture {
     String installed = text(INSTALLED);
     assertThat(shell("rm -r farkas-out app/target")).isZero();
     edit("app/src/main/java/t/App.java", "twice", "doubled");
+    edit("app/src/main/java/t/App.java", "2 * Sign", "3 * Sign");
 
     assertThat(install("app/src/main/java")).as(said()).isEqualTo(1);
     assertThat(said()).contains("tests do not compile", "t.App: not installed");

@@ -13,6 +13,7 @@ import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
 import org.farkas.job.output.OutputFolder;
@@ -92,7 +93,7 @@ public final class JavaJob {
       new CommittedFolder(options.out())
           .afterRun(
               input.path().orElseGet(() -> classes.chosen.getFirst().container()),
-              configuration,
+              input.isFiltered() ? naming(classes.chosen, configuration) : configuration,
               List.of(),
               Option.Language.JAVA,
               classes.chosen.stream()
@@ -105,6 +106,13 @@ public final class JavaJob {
           installation.map(Installation::summary).orElse(""),
           installation.map(Installation::finish).orElse(ExitStatus.DECIDED));
     }
+  }
+
+  /** The output folder stores the classes of a source file as if the user had named them. */
+  private static RunConfiguration naming(List<JavaCode.Entry> classes, RunConfiguration run) {
+    Settings named =
+        new Settings(classes.stream().map(it -> new Setting(Options.CLASS, it.name())).toList());
+    return new RunConfiguration(run.given().overriddenBy(named), run.top(), run.file());
   }
 
   private static JavaCode build(

@@ -138,7 +138,7 @@ final class JavaProject implements Project {
    * Whether each class gets a detailed summary. That of a campaign's task stays on its executor.
    */
   boolean showsDetails() {
-    return code.input().isFiltered() && project.writesSuites() && project.cluster().isEmpty();
+    return isFiltered() && project.writesSuites() && project.cluster().isEmpty();
   }
 
   /** What the user names is tested even if the globs, which may be stored ones, leave it out. */
@@ -147,7 +147,7 @@ final class JavaProject implements Project {
         code.classes().stream()
             .filter(each -> isChosen(code.fromRoot(each.source()), each.name()))
             .toList();
-    if (code.input().isFiltered()) {
+    if (isFiltered()) {
       return taken.isEmpty() || !code.input().classNames().isEmpty() ? code.classes() : taken;
     }
     if (taken.isEmpty()) {
@@ -214,7 +214,7 @@ final class JavaProject implements Project {
             .toList();
     List<ProjectClass> classes = all.stream().flatMap(Optional::stream).toList();
     // The only suite of a filtered run has had its trial, and there is none to run it with.
-    boolean isAlone = code.input().isFiltered() && classes.size() == 1 && installation.isEmpty();
+    boolean isAlone = isFiltered() && classes.size() == 1 && installation.isEmpty();
     Map<String, Set<SideEffect>> effects =
         FinalTrial.run(
             isAlone ? List.of() : classes,
@@ -243,6 +243,11 @@ final class JavaProject implements Project {
   @Override
   public List<String> failingSuites() {
     return failingSuites;
+  }
+
+  @Override
+  public boolean isFiltered() {
+    return code.input().isFiltered();
   }
 
   @Override
@@ -414,7 +419,7 @@ final class JavaProject implements Project {
               files.team().deleted());
       // A class that the user names is always searched for what its suite misses.
       boolean sameCode =
-          !(code.input().isFiltered() && project.writesSuites())
+          !(isFiltered() && project.writesSuites())
               && Stream.of(false, project.policy().checks())
                   .map(it -> run.withCommitted(fingerprint, files, it))
                   .anyMatch(it -> before.map(ClassRun.State::fingerprint).equals(Optional.of(it)));

@@ -20,6 +20,9 @@ import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
+import org.farkas.job.options.Settings;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.job.project.ProjectOptions;
@@ -76,25 +79,30 @@ final class OrphanedSuites {
     return Stream.of(ClassRun.STATE_FILE, ClassFiles.RECORD)
             .map(folder::resolve)
             .anyMatch(Files::exists)
-        && (code.input().classNames().contains(name) || hasPathOf(code, folder))
+        && pathsOf(folder, name).anyMatch(it -> isPathOf(code, it))
         && code.untested().keySet().stream().noneMatch(it -> it.endsWith(file));
   }
 
-  /** Whether a run of the same path has written a folder, or a run of a part that is now gone. */
-  private static boolean hasPathOf(JavaCode code, Path folder) {
+  /** Where the code of a suite is. In a fresh clone, only the stored commands tell. */
+  private static Stream<Path> pathsOf(Path folder, String className) {
     Path subject = folder.resolve(StoredClass.FILE_NAME);
     CommittedFolder committed = new CommittedFolder(folder.resolveSibling(""));
-    String stored =
-        !Files.exists(subject) && committed.exists()
-            ? "../" + committed.command().path()
-            : RecordJson.tree(subject).path("path").asText();
-    Path path = StoredClass.resolved(stored, folder);
-    return !stored.isEmpty()
-        && code.input()
-            .path()
-            .map(ProjectFiles::real)
-            .filter(it -> path.equals(it) || (path.startsWith(it) && !Files.exists(path)))
-            .isPresent();
+    if (!Files.exists(subject) && committed.exists()) {
+      Settings named = new Settings(List.of(new Setting(Options.CLASS, className)));
+      return committed.paths(named).stream().map(it -> ProjectFiles.real(Path.of(it)));
+    }
+    return Stream.of(RecordJson.tree(subject).path("path").asText())
+        .filter(it -> !it.isEmpty())
+        .map(it -> StoredClass.resolved(it, folder));
+  }
+
+  /** Whether it is the path of this run, or a part of that which is now gone. */
+  private static boolean isPathOf(JavaCode code, Path path) {
+    return code.input()
+        .path()
+        .map(ProjectFiles::real)
+        .filter(it -> path.equals(it) || (path.startsWith(it) && !Files.exists(path)))
+        .isPresent();
   }
 
   /** Gives each suite to the only class without one that has most of the methods which it tests. */

@@ -58,7 +58,7 @@ public record StoredClass(
   }
 
   /** Reverses {@link #stored}. */
-  static Path resolved(String name, Path folder) {
+  public static Path resolved(String name, Path folder) {
     return name.startsWith("~/")
         ? HOME.resolve(name.substring(2))
         : ProjectFiles.real(folder).resolve(name).normalize();

@@ -11,6 +11,6 @@ public final class JavaSteps {
 
   /** The steps in their order. */
   public static List<Step> all() {
-    return List.of(new SuiteRecords());
+    return List.of(new SuiteRecords(), new ClassCommands());
   }
 }

@@ -18,6 +18,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
 import org.farkas.job.output.ConflictMarkers;
 import org.farkas.job.output.Manifest;
@@ -171,6 +172,19 @@ public record CommittedFolder(Path out) {
   /** What a check without a path checks, as it reads from the working folder. */
   public List<String> paths() {
     return command().commands().stream().map(it -> RunRecord.resolved(out, it.path())).toList();
+  }
+
+  /** The same for a check that may name functions or classes, which not every path holds. */
+  public List<String> paths(Settings given) {
+    List<RunRecord> all = command().commands();
+    List<Setting> filters = given.filter(RunRecord::isFilter).entries();
+    return filters.isEmpty()
+        ? paths()
+        : filters.stream()
+            .flatMap(it -> StoredScope.choosing(all, it).stream())
+            .map(it -> RunRecord.resolved(out, it.path()))
+            .distinct()
+            .toList();
   }
 
   private Stream<Path> records() {

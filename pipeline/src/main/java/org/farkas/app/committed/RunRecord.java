@@ -166,7 +166,7 @@ public record RunRecord(
     return new RunRecord(format, path, general, flags, own, otherFiles);
   }
 
-  RunRecord withOtherFiles(List<RunRecord> others) {
+  public RunRecord withOtherFiles(List<RunRecord> others) {
     return new RunRecord(format, path, options, flags, functions, others);
   }
 
@@ -200,6 +200,11 @@ public record RunRecord(
   boolean isFiltered() {
     return options.containsKey(Options.FUNCTION.name())
         || options.containsKey(Options.CLASS.name());
+  }
+
+  /** Whether it names this function or class. */
+  boolean names(Setting filter) {
+    return options.getOrDefault(filter.option().name(), List.of()).contains(filter.text());
   }
 
   boolean hasPath(Path other, Path out) {

@@ -2,6 +2,7 @@ package org.farkas.app.committed;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,7 +29,7 @@ final class StoredScope {
   static RunRecord of(RunRecord stored, Path path, Path out) {
     return stored.commands().stream()
         .filter(it -> ProjectFiles.real(path).startsWith(pathOf(it, out)))
-        .findFirst()
+        .max(Comparator.comparingInt(it -> pathOf(it, out).getNameCount()))
         .orElseGet(
             () ->
                 isSourceFile(stored, out) && Files.isRegularFile(path)
@@ -35,14 +37,31 @@ final class StoredScope {
                     : stored);
   }
 
+  /** The commands that name a function or class, or else the unfiltered ones, or else all. */
+  static List<RunRecord> choosing(List<RunRecord> commands, Setting filter) {
+    return Stream.of(
+            commands.stream().filter(it -> it.names(filter)).toList(),
+            commands.stream().filter(it -> !it.isFiltered()).toList())
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .orElse(commands);
+  }
+
   /** What is stored after a run. */
   static RunRecord after(RunRecord stored, RunRecord run, Path out) {
     RunRecord merged = merged(of(stored, pathOf(run, out), out), run, out);
     return merged.withOtherFiles(
         stored.commands().stream()
-            .filter(it -> isSourceFile(it, out) && isSourceFile(merged, out))
+            .filter(it -> staysBeside(it, merged, out))
             .filter(it -> !it.path().equals(merged.path()))
             .toList());
+  }
+
+  /** A filtered command replaces no other, and is replaced only by one that tests its code. */
+  private static boolean staysBeside(RunRecord earlier, RunRecord later, Path out) {
+    return later.isFiltered()
+        || (earlier.isFiltered() && !pathOf(earlier, out).startsWith(pathOf(later, out)))
+        || (isSourceFile(earlier, out) && isSourceFile(later, out));
   }
 
   private static RunRecord merged(RunRecord earlier, RunRecord later, Path out) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /** A code base as its language presents it to {@link ProjectJob}. */
 @NullMarked
 public interface Project {
-  /** Whether the run tests only some functions of its modules. */
+  /** Whether the run tests only the functions or classes that the user has chosen. */
   default boolean isFiltered() {
     return false;
   }
