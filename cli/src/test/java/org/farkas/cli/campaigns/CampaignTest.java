@@ -117,6 +117,19 @@ class CampaignTest extends ProjectFixture {
     assertEqualToALocalRun(said, "exit 0");
   }
 
+  @Test
+  @InTier(Tier.ALL)
+  void aNamedJavaClassGetsTheSuiteOfALocalRun() throws Exception {
+    file("src/Fee.java", "public class Fee { static int of(int a) { return a > 9 ? 2 : 0; } }");
+    String generate =
+        "'%s/farkas' generate src/Fee.java --strengthen off".formatted(CHECKOUT) + OPTIONS;
+
+    assertThat(output(generate + " --spark 'local[1]' --out remote")).startsWith("exit 0");
+    assertThat(output(generate)).startsWith("exit 0");
+    assertThat(output("diff -r -x result.json -x '.farkas-*' farkas-out/Fee remote/Fee"))
+        .isEqualTo("exit 0\n");
+  }
+
   /** Kills the child processes that work on a file. The thread that does has its name. */
   private static void kill(String file, Set<Long> killed) {
     ProcessHandle.current()
