@@ -73,6 +73,10 @@ final class CheckCommand extends Subcommand {
           Options.SPARK,
           Options.SPARK_CONF);
 
+  /** A replay runs none of the project's own tests, and writes no report. */
+  private static final List<Option<?>> NOT_REPLAYED =
+      List.of(Options.REQUIRE_EXISTING, Options.REQUIREMENTS);
+
   @Mixin FileArguments file = new FileArguments();
 
   /**
@@ -170,13 +174,19 @@ final class CheckCommand extends Subcommand {
     return status;
   }
 
-  private static ExitStatus checkPath(
+  /**
+   * Checks the suites of one path.
+   *
+   * @param asked whether the user has typed {@code check}, which also checks the cached proofs
+   */
+  static ExitStatus checkPath(
       Session session, Path out, String path, Settings given, boolean asked) {
     CommittedFolder folder = new CommittedFolder(out);
     FileArguments file = new FileArguments();
     file.file = path;
     Settings all =
         (folder.exists() ? folder.settings(file.path(), given) : Settings.NONE)
+            .filter(it -> !given.has(Options.ONLY_REPLAY) || !NOT_REPLAYED.contains(it.option()))
             .overriddenBy(given)
             .overriddenBy(setting(Options.OUT, out.toString()))
             .overriddenBy(setting(Options.ONLY_CHECK, "true"));

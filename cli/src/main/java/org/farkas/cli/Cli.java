@@ -117,7 +117,6 @@ public final class Cli {
         case ExplainCommand it ->
             onResults(session, chosen, it.results.folder, path -> it.results.folder = path);
         case RunCommand it -> onResults(session, chosen, it.folder, path -> it.folder = path);
-        case ReplayCommand it -> onResults(session, chosen, it.folder, path -> it.folder = path);
         case CertifyCommand it -> onResults(session, chosen, it.folder, path -> it.folder = path);
         default -> call(chosen);
       };

@@ -144,7 +144,7 @@ class CliTest {
         "generate a.c --criterion k-paths=0|an integer from 1 to 999999",
         "generate a.c --criterion k-paths=99999999999|an integer from 1 to 999999",
         "generate a.c --criterion paths,branch|paths and k-paths=K cannot be combined",
-        "replay /nonexist|there is no stored suite /nonexist/",
+        "replay /nonexist|there is no stored suite in /nonexist",
         "generate a.c --scope file|there is no scope 'file'",
         "generate a.c --all --function f|cannot be used together",
         "generate a.c --range x|is not of the form NAME=VALUE",

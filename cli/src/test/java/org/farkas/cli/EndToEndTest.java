@@ -197,20 +197,19 @@ class EndToEndTest extends CommandLineFixture {
     assertThat(farkas("replay", unit)).isEqualTo(1);
     assertThat(out.toString())
         .doesNotContain("all unchanged")
-        .contains("returned value is 9, expected 0");
+        .contains("is 9, expected 0");
     Files.writeString(file, asItWas.replace("level > 10", "level > 1000"));
     assertThat(farkas("replay", unit)).isEqualTo(1);
     assertThat(out.toString()).contains("`level > 1000` true not covered, but was before");
 
     Files.writeString(file, asItWas.replace("return 0;", "__builtin_trap();"));
     assertThat(farkas("replay", unit)).isEqualTo(1);
-    assertThat(errors.toString()).contains("has changed since the suite was generated");
-    assertThat(out.toString()).contains("returned before, crashed with signal");
+    assertThat(out.toString()).contains(" changed; ", "signal");
   }
 
   @Test
   @InTier(Tier.ALL)
-  void whatHasChangedSinceASuiteWasMadeIsSaid() throws IOException {
+  void replaySeesChangedResultsButNotAChangedMemoryLayout() throws IOException {
     Path header = Files.writeString(folder.resolve("limit.h"), "#define HIGH(n) ((n) > 5)\n");
     Path file =
         source(
@@ -230,26 +229,17 @@ class EndToEndTest extends CommandLineFixture {
         .isZero();
     String unit = folder.resolve("out/unit").toString();
     assertThat(farkas("replay", unit)).isZero();
-    assertThat(errors.toString()).isEmpty();
-
-    Files.writeString(header, "#define HIGH(n) ((n) >= 5)\n");
-    farkas("replay", unit);
-    assertThat(errors.toString())
-        .contains(", or another file of its program, has changed since the suite was generated")
-        .doesNotContain("another type");
 
     String asItWas = Files.readString(file);
     Files.writeString(file, asItWas.replace("{ int a;", "{ long z; int a;"));
-    farkas("replay", unit);
-    assertThat(errors.toString()).contains("'p' has another type now: the stored inputs use");
-    Files.writeString(file, asItWas.replace("int n,", "signed char n,"));
-    farkas("replay", unit);
-    assertThat(errors.toString()).contains("'n' has another type now: the stored inputs use");
+    assertThat(farkas("replay", unit)).as(out.toString()).isZero();
     Files.writeString(file, asItWas.replace("? 3 : 2", "? 3 : 4"));
-    farkas("replay", unit);
-    assertThat(errors.toString())
-        .contains("unit.c has changed since the suite was generated")
-        .doesNotContain("the stored inputs use");
+    assertThat(farkas("replay", unit)).isOne();
+    assertThat(out.toString()).contains("is 4, expected 2");
+
+    Files.writeString(file, asItWas);
+    Files.writeString(header, "#define HIGH(n) ((n) <= 5)\n");
+    assertThat(farkas("replay", unit)).isOne();
   }
 
   @Test

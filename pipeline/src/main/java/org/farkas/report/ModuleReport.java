@@ -152,6 +152,9 @@ public record ModuleReport(
    */
   public record Change(
       String function, String test, String difference, boolean compared, boolean edited) {
+    /** Starts the name of a test that gives values to volatile reads, which no suite holds. */
+    public static final String VOLATILE = "reads_";
+
     private static final String EDITED = " (edited by hand: fix or delete it)";
 
     public Change(String function, String test, String difference, boolean compared) {

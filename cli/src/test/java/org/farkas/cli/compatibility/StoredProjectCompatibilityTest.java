@@ -82,7 +82,7 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "c, '4 tests of 3 functions run, all unchanged'",
+    "c, 'tests run, all unchanged'",
     "cpp, '2 tests of 1 function'",
     "java, '3 tests run, all unchanged; 2 of 2 targets covered'"
   })

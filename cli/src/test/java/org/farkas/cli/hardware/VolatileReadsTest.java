@@ -290,7 +290,7 @@ class VolatileReadsTest extends CommandLineFixture {
   @Test
   void testsThatNeedInstrumentationStandInNoProgramButAreListed() throws IOException {
     assertThat(open("twice", TWICE, "--volatile-reads=2", "--calls=2")).isEmpty();
-    assertThat(said()).contains("that only 'farkas replay' runs");
+    assertThat(said()).contains("that only 'farkas check' and 'farkas replay' run");
     String suite = suite("twice");
     assertThat(suite).contains("Left out: ").contains("run it with 'farkas replay'");
     assertThat(suite).doesNotContain("__farkas", "volatile read");

@@ -48,9 +48,9 @@ class OrdinaryBuildsTest extends ProjectFixture {
     assertThat(said()).contains("unsigned char, for mips64el-linux-gnuabi64");
     assertThat(project().at("/targets/infeasible").asInt()).isEqualTo(1);
     assertThat(project().at("/targets/notInSuite").asInt()).isZero();
+    assertThat(farkas("replay", output().toString())).as(said()).isZero();
     Files.delete(compiler);
     assertThat(farkas("certify", output().toString())).as(said()).isZero();
-    assertThat(farkas("replay", output().toString())).as(said()).isZero();
   }
 
   @Test

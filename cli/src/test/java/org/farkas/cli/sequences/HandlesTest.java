@@ -81,8 +81,8 @@ class HandlesTest extends ProjectFixture {
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
 
     source(BACKLOG.replace("int queue_push(queue *q, int value);", ""));
-    assertThat(farkas("replay", results().toString())).isEqualTo(2);
-    assertThat(said()).contains("generate the suite again");
+    assertThat(farkas("replay", results().toString())).as(said()).isOne();
+    assertThat(said()).contains("some cannot be run");
   }
 
   @Test

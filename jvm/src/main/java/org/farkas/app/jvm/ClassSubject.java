@@ -244,6 +244,10 @@ final class ClassSubject {
         times.proofMillis());
   }
 
+  private boolean replays() {
+    return committed.filter(it -> it.policy().replays()).isPresent();
+  }
+
   private boolean checks() {
     return committed.filter(it -> it.policy().checks()).isPresent();
   }
@@ -396,7 +400,7 @@ final class ClassSubject {
             files,
             notes,
             () -> mutantBudget(unit.whole()),
-            () -> onlyMeasures() ? List.of() : certificates(unit, dead, proofMillis, files));
+            () -> onlyMeasures() || replays() ? List.of() : certificates(unit, dead, proofMillis, files));
     unit.ledger()
         .undecided()
         .forEach(

@@ -409,6 +409,9 @@ final class JavaProject implements Project {
       String fingerprint = fingerprints.of(entry, settings);
       Optional<ClassRun.State> before = run.stored();
       ClassFiles files = run.committed();
+      if (project.policy().skips(entry.name(), !files.sources().isEmpty())) {
+        return (_, _) -> new Done(Optional.empty(), ExitStatus.DECIDED);
+      }
       origin =
           new ProjectClass.Origin(
               entry,

@@ -173,11 +173,15 @@ public final class RecordFile {
   }
 
   private static String fact(Fact kind, JsonNode value) {
-    return kind == Fact.INFEASIBLE ? value.toString() : value.asText();
+    return isObject(kind) ? value.toString() : value.asText();
   }
 
   private static JsonNode fact(Fact kind, String text) {
-    return kind == Fact.INFEASIBLE ? RecordJson.tree(text) : NODES.textNode(text);
+    return isObject(kind) ? RecordJson.tree(text) : NODES.textNode(text);
+  }
+
+  private static boolean isObject(Fact kind) {
+    return kind == Fact.INFEASIBLE || kind == Fact.EXPECTED;
   }
 
   private static String prefix(Section section) {

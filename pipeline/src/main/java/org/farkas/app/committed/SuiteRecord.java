@@ -58,6 +58,8 @@ public record SuiteRecord(
     OPEN,
     /** The name of a test whose results are not compared. */
     UNCOMPARED,
+    /** A JSON object with the expected results of a test that no suite can hold. */
+    EXPECTED,
     /** The id of inputs whose test the team has deleted. */
     DELETED
   }

@@ -1,5 +1,6 @@
 package org.farkas.app.questions;
 
+import org.farkas.app.committed.OutputCopy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -109,7 +110,7 @@ record LineSearch(OpenProject project, Path file, int line, Jobs jobs) {
     if (!project.isJava) {
       options.put(Options.LIBRARY, "off");
     }
-    try (OutputCopy copy = new OutputCopy(project.out, false, jobs)) {
+    try (OutputCopy copy = new OutputCopy(project.out, false, jobs::read)) {
       return project.run(copy, file, criterion, options, jobs);
     }
   }

@@ -1,5 +1,6 @@
 package org.farkas.app.questions;
 
+import org.farkas.app.committed.OutputCopy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -186,7 +187,7 @@ public final class OpenProject {
     List<Object> key = List.of(file, criterion);
     FileResults found = results.get(key);
     if (found == null) {
-      try (OutputCopy copy = new OutputCopy(out, true, jobs)) {
+      try (OutputCopy copy = new OutputCopy(out, true, jobs::read)) {
         found = run(copy, file, criterion, Map.of(Options.ONLY_CHECK, "true"), jobs);
       }
     }

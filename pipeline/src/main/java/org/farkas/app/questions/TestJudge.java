@@ -1,5 +1,6 @@
 package org.farkas.app.questions;
 
+import org.farkas.app.committed.OutputCopy;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -129,7 +130,7 @@ record TestJudge(OpenProject project, Path file, Jobs jobs) {
   }
 
   private FileResults run(Suite suite, String criterion) {
-    try (OutputCopy copy = new OutputCopy(project.out, true, jobs)) {
+    try (OutputCopy copy = new OutputCopy(project.out, true, jobs::read)) {
       suite.writeTo(copy.path());
       return project.run(
           copy,

@@ -1,5 +1,6 @@
 package org.farkas.app.questions;
 
+import org.farkas.app.committed.OutputCopy;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -53,7 +54,7 @@ record TestKills(OpenProject project, Path file, Jobs jobs) {
 
   private Map<List<Object>, Mutant> killed(Suite suite, Predicate<Mutant> wanted) {
     Map<List<Object>, Mutant> killed = new LinkedHashMap<>();
-    try (OutputCopy copy = new OutputCopy(project.out, true, jobs)) {
+    try (OutputCopy copy = new OutputCopy(project.out, true, jobs::read)) {
       suite.writeTo(copy.path());
       jobs.kills(copy.path(), suite.path(), file, wanted).forEach(it -> killed.put(key(it), it));
     }

@@ -287,7 +287,8 @@ public final class Options {
       number("volatile-reads", "N", INPUTS, FILE, C, NOT_CPP, new Default("0"))
           .help(
               "Let the first N volatile reads return new values (default: 0).",
-              "This imitates hardware and interrupts. Such tests run only with 'farkas replay'.");
+              "This imitates hardware and interrupts. No suite holds such tests;",
+              "'farkas check' and 'farkas replay' run them.");
   public static final Option<String> ALLOCATORS =
       text("allocators", "NAME(ROLES)", INPUTS, LIST, FILE, C, NOT_CPP)
           .help(
@@ -475,6 +476,10 @@ public final class Options {
   /** Set by {@code farkas check}; users cannot give it. */
   public static final Option<Boolean> ONLY_CHECK =
       new Option<>("only-check", "", Boolean::valueOf, List.of(OTHER, SAME_RESULTS), "", "");
+
+  /** Set by {@code farkas replay}: the module or class whose suite runs, or empty for all. */
+  public static final Option<String> ONLY_REPLAY =
+      new Option<>("only-replay", "", it -> it, List.of(OTHER, SAME_RESULTS), "", "");
 
   /** Set by {@code farkas reach}: the lines whose targets are searched, with commas between. */
   public static final Option<String> ONLY_LINES =

@@ -1,5 +1,6 @@
 package org.farkas.job.project;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.NullMarked;
  * @param checks whether it is {@code farkas check}, which changes no suite
  * @param lines only their targets are searched, unless there are none
  * @param ignoresInstalled whether only the Java suites in the output folder run
+ * @param replayed present if the check is that of {@code farkas replay}, which proves nothing: the
+ *     module or class that it runs, or an empty name for all
  */
 @NullMarked
 public record SuitePolicy(
@@ -29,12 +32,13 @@ public record SuitePolicy(
     boolean polish,
     boolean checks,
     Set<Integer> lines,
-    boolean ignoresInstalled) {
+    boolean ignoresInstalled,
+    Optional<String> replayed) {
   public static final SuitePolicy KEEP =
-      new SuitePolicy(false, List.of(), false, false, false, Set.of(), false);
+      new SuitePolicy(false, List.of(), false, false, false, Set.of(), false, Optional.empty());
 
   public static final SuitePolicy CHECK =
-      new SuitePolicy(false, List.of(), false, false, true, Set.of(), false);
+      new SuitePolicy(false, List.of(), false, false, true, Set.of(), false, Optional.empty());
 
   private static final String UNPOLISHED =
       "the time was too short to polish some tests; --polish with a longer budget finishes"
@@ -44,7 +48,7 @@ public record SuitePolicy(
     List<String> patterns = settings.all(Options.ACCEPT_ONLY);
     return settings.get(Options.ONLY_CHECK)
         ? new SuitePolicy(
-            false, List.of(), false, false, true, Set.of(), settings.get(Options.ONLY_OWN_SUITES))
+            false, List.of(), false, false, true, Set.of(), settings.get(Options.ONLY_OWN_SUITES), settings.find(Options.ONLY_REPLAY))
         : new SuitePolicy(
             settings.get(Options.ACCEPT) && patterns.isEmpty(),
             patterns,
@@ -55,13 +59,14 @@ public record SuitePolicy(
                 .filter(it -> !it.isEmpty())
                 .map(Integer::valueOf)
                 .collect(Collectors.toSet()),
-            false);
+            false,
+            Optional.empty());
   }
 
   /** The same if it may accept only the tests of some functions, and revises none. */
   SuitePolicy limitedTo(List<String> functions) {
     return new SuitePolicy(
-        false, accept ? functions : acceptOnly, false, false, checks, lines, ignoresInstalled);
+        false, accept ? functions : acceptOnly, false, false, checks, lines, ignoresInstalled, replayed);
   }
 
   /** Whether the run searches for the targets of a line. */
@@ -71,7 +76,17 @@ public record SuitePolicy(
 
   /** Whether it works on a suite whose code has not changed. */
   public boolean revises() {
-    return prune || polish;
+    return prune || polish || replays();
+  }
+
+  /** Whether it only runs the committed tests. */
+  public boolean replays() {
+    return replayed.isPresent();
+  }
+
+  /** Whether a replay leaves out a module or class. */
+  public boolean skips(String name, boolean hasSuite) {
+    return replayed.filter(it -> !hasSuite || !(it.isEmpty() || it.equals(name))).isPresent();
   }
 
   /** Counts the tests that a run could not polish, and tells the user if there are any. */

@@ -22,9 +22,9 @@ final class InstrumentedTests {
             .count();
     String what =
         targets == 0
-            ? "%s by 'farkas replay' only"
+            ? "%s by 'farkas check' and 'farkas replay' only"
                 .formatted(Phrases.count(tests.size(), "test runs", "tests run"))
-            : "of these, %s by %s that only 'farkas replay' runs"
+            : "of these, %s by %s that only 'farkas check' and 'farkas replay' run"
                 .formatted(
                     Phrases.count(targets, "target", "targets"),
                     Phrases.count(tests.size(), "test", "tests"));

@@ -214,7 +214,7 @@ final class CModule implements Project.Source {
 
   /** Whether it must be read again, whatever functions other modules claim. */
   boolean hasChanged() {
-    if (needsNoSearch()) {
+    if (needsNoSearch() || earlier.isSkipped()) {
       return false;
     }
     ModuleOptions options = options();
@@ -228,6 +228,9 @@ final class CModule implements Project.Source {
 
   @Override
   public Project.Opened open() {
+    if (earlier.isSkipped()) {
+      return (_, _) -> unopened().orElse(new Project.Done(Optional.empty(), ExitStatus.DECIDED));
+    }
     if (needsNoSearch()) {
       return (_, _) -> unopened().orElseThrow();
     }

@@ -49,7 +49,12 @@ final class EarlierRun {
     judged = CompletableFuture.supplyAsync(() -> runCommittedSuite(whole), threads);
   }
 
-  /** Waits for that run. */
+  /** Whether a replay leaves out the module. */
+  boolean isSkipped() {
+    return project.options.policy().skips(source.name(), project.committed(source).isPresent());
+  }
+
+  /** Waits for the run of the committed suite. */
   Optional<JudgedSuite> judged() {
     try {
       return judged.join();
@@ -64,7 +69,7 @@ final class EarlierRun {
             && stored.filter(it -> it.hasSameSources(layout.root())).isPresent();
     project.user.status(file, "running the suite of " + file);
     Optional<JudgedSuite> run =
-        project.committed(source).map(it -> JudgedSuite.of(it, layout, same, whole));
+        project.committed(source).filter(_ -> !isSkipped()).map(it -> JudgedSuite.of(it, layout, same, whole));
     project.user.finished(file);
     run.filter(JudgedSuite::isExcused)
         .ifPresent(

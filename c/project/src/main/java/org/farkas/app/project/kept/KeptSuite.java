@@ -141,7 +141,7 @@ public final class KeptSuite {
   private void decide(String test, Change change) {
     boolean known = review.text().tests().contains(test);
     boolean edited =
-        !options.force() && (known ? review.team.tests().contains(test) : review.team.hasText());
+        !options.force() && !review.volatileTests.problems.containsKey(test) && (known ? review.team.tests().contains(test) : review.team.hasText());
     if (!edited
         && !isLeftOut(test)
         && options.policy().accepts(change, test, review.declarations.called(change.function()))) {
@@ -175,6 +175,12 @@ public final class KeptSuite {
   /** What is not accepted. */
   public List<Change> changes() {
     return changes;
+  }
+
+  /** Whether a test of a function that gives values to volatile reads is among them. */
+  public boolean hasChangedVolatileTests(String function) {
+    return review.volatileTests.problems.values().stream()
+        .anyMatch(it -> it.function().equals(function) && changes.contains(it));
   }
 
   public List<Change> accepted() {

@@ -1,5 +1,7 @@
 package org.farkas.app.project.kept;
 
+import org.farkas.criteria.SuitePlan.PlannedTest;
+import org.farkas.app.search.ReadSearch;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.HashSet;
 import java.util.List;
@@ -101,6 +103,7 @@ public final class RecordUpdate {
         });
     review.record.sections().forEach(this::keepIfLeftOut);
     addOtherInputs();
+    addVolatileTests();
     addHints(ledger, proofs);
     addConstants();
     ModuleHeader now = review.code.header();
@@ -209,6 +212,26 @@ public final class RecordUpdate {
             update.found.findings().stream().map(Finding::inputs))
         .filter(it -> changed.contains(it.kind().unit()) && !update.kept.isDeleted(it))
         .forEach(it -> add("", it));
+  }
+
+  private void addVolatileTests() {
+    for (Section old : review.record.sections()) {
+      Section kept = sections.getOrDefault(old.function().name(), Section.of(old.function()));
+      review.volatileTests.keep(old, kept, update.kept.removed);
+      if (!kept.entries().isEmpty()) {
+        sections.put(old.function().name(), kept);
+      }
+    }
+    update.plan.tests().stream()
+        .filter(PlannedTest::clean)
+        .map(it -> update.run(it).inputs())
+        .filter(ReadSearch::needsValues)
+        .filter(it -> !update.kept.hasChangedVolatileTests(it.kind().unit()))
+        .forEach(
+            it -> {
+              review.volatileTests.add(section(it.kind().unit()), entry("", it));
+              addEntry(it);
+            });
   }
 
   /** A section without them gets them only together with new tests. */

@@ -40,6 +40,7 @@ final class SuiteReview {
   final ModuleCode code;
   final Declarations declarations;
   final ScenarioRuns runs;
+  final VolatileTests volatileTests;
 
   /** By the name of a test, or of the suite's file if it has not run. */
   final Map<String, Change> problems = new LinkedHashMap<>();
@@ -72,6 +73,7 @@ final class SuiteReview {
     SuiteRecord old = judged.map(it -> it.module().record()).orElseGet(SuiteRecord::empty);
     this.declarations = new Declarations(code, old);
     this.runs = new ScenarioRuns(code, declarations, time.whole());
+    this.volatileTests = new VolatileTests(code, runs, time.whole());
     this.record = old.with(old.sections().stream().map(runs::followed).toList());
     record
         .sections()
@@ -82,6 +84,8 @@ final class SuiteReview {
                     .forEach(it -> functions.put(it.name(), section.function().name())));
     new DecisionConstants(code).noteChanges(record);
     judged.ifPresent(it -> review(it, checks));
+    time.forEach(Rank.COMPILING, record.sections(), volatileTests::compare);
+    problems.putAll(volatileTests.problems);
   }
 
   /** The function of a generated test; the file for any other. */

@@ -144,7 +144,7 @@ public final class ModuleRun {
               options.policy(),
               target -> verdicts.fromCallers(target).isPresent()));
     }
-    searches.values().stream().filter(_ -> tentative).forEach(each -> each.store().hold());
+    searches.values().stream().filter(each -> tentative || module.suite().hasChangedVolatileTests(each.name())).forEach(each -> each.store().hold());
   }
 
   /** A search for some lines leaves out the functions that have neither them nor tests. */
@@ -177,11 +177,10 @@ public final class ModuleRun {
       return Optional.of(result(triedSuite(), true));
     }
     List<FunctionSearch> all = List.copyOf(searches.values());
-    boolean checks = options.policy().checks();
-    for (Stage stage :
-        checks
-            ? List.of(Stage.RESTORE, Stage.SEARCH, Stage.PROOFS, Stage.DELIVERY)
-            : List.of(Stage.values())) {
+    if (options.policy().replays()) {
+      time.swept(); // the queue would else wait for its first searches
+    }
+    for (Stage stage : stages()) {
       DebugLog.log("%s: stage %s", module.name, stage);
       run(stage, all);
       if (time.whole().cancelled()) {
@@ -193,6 +192,15 @@ public final class ModuleRun {
     UnfinishedRun.end(module.layout, module.name);
     return Optional.of(
         time.call(Rank.DELIVERY, () -> result(delivered.orElseThrow(), isComplete())));
+  }
+
+  private List<Stage> stages() {
+    if (options.policy().replays()) {
+      return List.of(Stage.RESTORE, Stage.DELIVERY);
+    }
+    return options.policy().checks()
+        ? List.of(Stage.RESTORE, Stage.SEARCH, Stage.PROOFS, Stage.DELIVERY)
+        : List.of(Stage.values());
   }
 
   private void run(Stage stage, List<FunctionSearch> all) {

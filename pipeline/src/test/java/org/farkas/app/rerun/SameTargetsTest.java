@@ -3,12 +3,11 @@ package org.farkas.app.rerun;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.farkas.base.SourceSpan;
 import org.junit.jupiter.api.Test;
 
 class SameTargetsTest {
-  private static ReplayResult.Item now(String id, String text) {
-    return new ReplayResult.Item(id, SourceSpan.UNKNOWN, text, "true");
+  private static ReplayedUnit.Item now(String id, String text) {
+    return new ReplayedUnit.Item(id, "", text, "true", false);
   }
 
   private static SameTargets.Stored before(String id, String text, boolean covered) {

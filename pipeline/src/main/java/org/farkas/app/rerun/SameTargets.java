@@ -23,7 +23,7 @@ final class SameTargets {
   }
 
   /** The ids now of the targets that were covered. */
-  static Set<String> covered(List<Stored> before, List<ReplayResult.Item> now) {
+  static Set<String> covered(List<Stored> before, List<ReplayedUnit.Item> now) {
     Map<String, Deque<Stored>> byWords = new HashMap<>();
     Map<String, Stored> leftById = new HashMap<>();
     for (Stored each : before) {
@@ -32,7 +32,7 @@ final class SameTargets {
     }
     Set<String> covered = new HashSet<>();
     Set<String> others = new HashSet<>();
-    for (ReplayResult.Item item : now) {
+    for (ReplayedUnit.Item item : now) {
       Deque<Stored> same =
           byWords.getOrDefault(item.outcome() + ' ' + item.text(), new ArrayDeque<>());
       Stored match = same.poll();

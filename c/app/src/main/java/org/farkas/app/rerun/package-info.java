@@ -1,2 +1,0 @@
-/** The command {@code replay}: runs a stored suite again and compares the results. */
-package org.farkas.app.rerun;
