@@ -14,10 +14,8 @@ import org.farkas.app.GeneratedFrom;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.search.ReadSearch;
-import org.farkas.app.search.UnitSearches;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.job.output.OutputFile;
-import org.farkas.model.Decision;
 import org.farkas.replay.store.StoredResults;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.StoredTest;
@@ -37,7 +35,6 @@ public final class InputsFile {
 
   public static final String SCOPE = "scope";
   public static final String WRAP = "wrap";
-  public static final String TIMEOUT_MILLIS = "timeoutMillis";
   public static final String FOLDER = "folder";
 
   /** The other files of the program, one a line. */
@@ -52,16 +49,8 @@ public final class InputsFile {
   /** How many reads of volatile objects have values of their own in tests that say so. */
   public static final String VOLATILE_READS = "volatileReads";
 
-  /** Present if function entries were marked, which {@link #VOUCHED} then counts. */
-  public static final String ENTRIES = "entries";
-
   /** Names of the tests that are not clean, separated by spaces. */
   public static final String UNCLEAN = "unclean";
-
-  /**
-   * For unclean tests that cover something: how many words of the trace are credited, name=count.
-   */
-  public static final String VOUCHED = "vouched";
 
   private InputsFile() {}
 
@@ -81,7 +70,6 @@ public final class InputsFile {
     delivery.result().candidates().forEach(each -> candidates.put(each.number(), each));
     List<StoredTest> tests = new ArrayList<>();
     List<String> unclean = new ArrayList<>(delivery.plan().findings());
-    List<String> vouched = new ArrayList<>();
     for (SuitePlan.PlannedTest planned : delivery.plan().tests()) {
       Candidate candidate = candidates.get(planned.test());
       // Where compilers or runs disagree, there is nothing to compare with.
@@ -102,7 +90,6 @@ public final class InputsFile {
               Scenario.of(candidate.inputs(), source)));
       if (!planned.clean()) {
         unclean.add(planned.name());
-        vouched.add(planned.name() + "=" + candidate.usable().size());
       }
     }
     for (int i = 0; i < delivery.result().findings().size(); i++) {
@@ -120,7 +107,6 @@ public final class InputsFile {
     settings.put(CRITERION, options.criterion().name());
     settings.put(SCOPE, options.scope().name().toLowerCase(Locale.ROOT));
     settings.put(WRAP, String.valueOf(options.source().wrap()));
-    settings.put(TIMEOUT_MILLIS, String.valueOf(UnitSearches.TEST_TIMEOUT_MILLIS));
     settings.put(OTHERS, String.join("\n", paths.otherNames()));
     settings.put(OTHERS_HASH, engine.othersHash());
     settings.put(FOLDER, paths.folder());
@@ -131,12 +117,8 @@ public final class InputsFile {
     if (tests.stream().anyMatch(test -> ReadSearch.needsValues(test.inputs()))) {
       settings.put(VOLATILE_READS, String.valueOf(options.source().entries().volatileReads()));
     }
-    if (options.source().onRequest().contains(Decision.Kind.ENTRY)) {
-      settings.put(ENTRIES, "true");
-    }
     settings.putAll(options.source().entries().cpp().settings(paths.file()));
     settings.put(UNCLEAN, String.join(" ", unclean));
-    settings.put(VOUCHED, String.join(" ", vouched));
     StoredSuite suite =
         new StoredSuite(
             delivery.function(), paths.file(), engine.sourceHash(), paths.flags(), settings, tests);

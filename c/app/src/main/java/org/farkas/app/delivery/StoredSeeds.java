@@ -77,7 +77,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
               InputVector inputs = fitted.inputs().get();
               tests.add(
                   new Seed(
-                      fitted.byName() ? test.with(inputs, source) : test,
+                      test,
                       inputs,
                       !unclean.contains(test.id())));
             } else {

@@ -1,16 +1,11 @@
 package org.farkas.replay.store;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.emit.request.SkippedBytes;
-import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
@@ -42,13 +37,6 @@ public record StoredResults(SortedMap<String, Value> values) {
       skipped = (BitSet) skipped.clone();
     }
   }
-
-  /**
-   * What came out otherwise.
-   *
-   * @param actual empty if there is none any more
-   */
-  public record Difference(String what, String expected, Optional<String> actual) {}
 
   /**
    * The results of a run.
@@ -89,22 +77,6 @@ public record StoredResults(SortedMap<String, Value> values) {
     return new StoredResults(values);
   }
 
-  /** Only the returned value and the variables, if they are numbers. */
-  StoredResults numbers(SourceModel source, InputVector inputs) {
-    Map<String, CType> types = new HashMap<>();
-    source
-        .function(inputs.layout().function())
-        .ifPresent(unit -> types.put(RETURNED, unit.type().result()));
-    source.variables().forEach(each -> types.put("variable " + each.irName(), each.type()));
-    SortedMap<String, Value> kept = new TreeMap<>(values);
-    kept.keySet()
-        .removeIf(
-            what ->
-                !(types.get(what) instanceof CType.Int
-                    || types.get(what) instanceof CType.Floating));
-    return new StoredResults(kept);
-  }
-
   /** An argument is the callee's own, and variables are read as such. */
   private static boolean compared(InputObject object) {
     return switch (object.origin()) {
@@ -122,37 +94,4 @@ public record StoredResults(SortedMap<String, Value> values) {
     };
   }
 
-  /**
-   * How another run of the same inputs differs. What is new does not count.
-   *
-   * @param source as it is now
-   */
-  public List<Difference> differences(SourceModel source, InputVector inputs, NativeRun run) {
-    SortedMap<String, Value> now = of(source, inputs, run, skippedIn(source, inputs)).values();
-    List<Difference> differences = new ArrayList<>();
-    values.forEach(
-        (what, expected) -> {
-          Optional<String> actual = Optional.ofNullable(now.get(what)).map(Value::text);
-          if (!actual.equals(Optional.of(expected.text()))) {
-            differences.add(new Difference(what, expected.text(), actual));
-          }
-        });
-    return differences;
-  }
-
-  private SkippedBytes skippedIn(SourceModel source, InputVector inputs) {
-    SortedMap<Integer, BitSet> objects = new TreeMap<>();
-    for (int id = 0; id < inputs.objectCount(); id++) {
-      objects.put(id, skipped(inputs.object(id).name()));
-    }
-    SortedMap<String, BitSet> variables = new TreeMap<>();
-    for (VariableInfo variable : source.variables()) {
-      variables.put(variable.irName(), skipped("variable " + variable.irName()));
-    }
-    return new SkippedBytes(skipped(RETURNED), objects, variables);
-  }
-
-  private BitSet skipped(String what) {
-    return Optional.ofNullable(values.get(what)).map(Value::skipped).orElseGet(BitSet::new);
-  }
 }

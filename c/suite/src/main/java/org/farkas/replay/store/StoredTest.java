@@ -29,14 +29,6 @@ public record StoredTest(
   }
 
   /**
-   * The test with inputs of another memory layout. Results that are stored as bytes do not apply.
-   */
-  public StoredTest with(InputVector others, SourceModel source) {
-    return new StoredTest(
-        id, others, end, results.map(each -> each.numbers(source, others)), scenario);
-  }
-
-  /**
    * Its inputs for the source as it is now. Its scenario says what they are. The stored bytes are
    * used if they mean the same, or if there is no scenario that fits, as after the renaming of a
    * parameter.

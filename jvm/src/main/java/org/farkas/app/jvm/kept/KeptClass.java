@@ -155,11 +155,6 @@ public final class KeptClass {
     return sources;
   }
 
-  /** The run of the committed tests that compile. */
-  public Suite firstTrial() {
-    return ran;
-  }
-
   public Suite latestTrial() {
     return latest;
   }

@@ -144,6 +144,7 @@ public final class KeptSuite {
         !options.force() && !review.volatileTests.problems.containsKey(test) && (known ? review.team.tests().contains(test) : review.team.hasText());
     if (!edited
         && !isLeftOut(test)
+        && !(review.volatileTests.problems.containsKey(test) && review.code.functions().leavesOut(change.function()))
         && options.policy().accepts(change, test, review.declarations.called(change.function()))) {
       accepted.add(change);
       removed.add(test);

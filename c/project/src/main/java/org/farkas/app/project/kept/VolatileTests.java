@@ -136,7 +136,7 @@ final class VolatileTests {
     String function = section.function().name();
     return scenarios
         .scenario(section, entry)
-        .filter(_ -> code.functions().contains(function))
+        .filter(_ -> code.engine().source().function(function).isPresent())
         .flatMap(it -> code.engine().inputsOf(it, function, code.options(function)).inputs())
         .filter(ReadSearch::needsValues);
   }
