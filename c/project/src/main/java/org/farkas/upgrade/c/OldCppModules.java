@@ -141,8 +141,7 @@ final class OldCppModules implements Step {
       inputs
           .withObjectProperty("settings")
           .put(CppOptions.FORMAT_SETTING, CppOptions.FORMAT)
-          .put(InputsFile.UNCLEAN, "")
-          .put(InputsFile.VOUCHED, "");
+          .put(InputsFile.UNCLEAN, "");
       folder.store(file, JsonText.of(json -> RecordJson.write(json, inputs)));
     }
   }
