@@ -195,9 +195,7 @@ class EndToEndTest extends CommandLineFixture {
     Files.writeString(
         file, asItWas.replace("level > 10", "level > 11").replace("return 0;", "return 9;"));
     assertThat(farkas("replay", unit)).isEqualTo(1);
-    assertThat(out.toString())
-        .doesNotContain("all unchanged")
-        .contains("is 9, expected 0");
+    assertThat(out.toString()).doesNotContain("all unchanged").contains("is 9, expected 0");
     Files.writeString(file, asItWas.replace("level > 10", "level > 1000"));
     assertThat(farkas("replay", unit)).isEqualTo(1);
     assertThat(out.toString()).contains("`level > 1000` true not covered, but was before");

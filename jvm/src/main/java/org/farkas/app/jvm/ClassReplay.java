@@ -16,9 +16,7 @@ import org.farkas.report.TestOutcome.Status;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code farkas run} for Java: compiles and runs stored suites against the code as it is now.
- */
+/** {@code farkas run} for Java: compiles and runs stored suites against the code as it is now. */
 @NullMarked
 public final class ClassReplay implements AutoCloseable {
   private final boolean allowUncontained;

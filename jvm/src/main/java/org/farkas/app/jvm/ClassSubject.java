@@ -400,7 +400,10 @@ final class ClassSubject {
             files,
             notes,
             () -> mutantBudget(unit.whole()),
-            () -> onlyMeasures() || replays() ? List.of() : certificates(unit, dead, proofMillis, files));
+            () ->
+                onlyMeasures() || replays()
+                    ? List.of()
+                    : certificates(unit, dead, proofMillis, files));
     unit.ledger()
         .undecided()
         .forEach(

@@ -1,11 +1,11 @@
 package org.farkas.app.committed;
 
-import org.farkas.base.ProjectFiles;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.farkas.app.ScratchFolder;
+import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.json.ProjectJson;
@@ -28,13 +28,26 @@ public final class OutputCopy implements AutoCloseable {
    * @param reading gives an action the folder in today's formats
    */
   public OutputCopy(Path out, boolean withResults, BiConsumer<Path, Consumer<Path>> reading) {
-    this(out, copy -> reading.accept(out, it -> new CommittedFolder(it).copyTo(copy, file -> withResults || !isResult(it, file))));
+    this(
+        out,
+        copy ->
+            reading.accept(
+                out,
+                it ->
+                    new CommittedFolder(it)
+                        .copyTo(copy, file -> withResults || !isResult(it, file))));
   }
 
   /** A copy with the cached tests, in which each {@code result.json} will be that of a new run. */
   public static OutputCopy withoutVerdicts(Path out) {
     return new OutputCopy(
-        out, copy -> new CommittedFolder(out).copyTo(copy, it -> !it.endsWith(ResultJson.FILE_NAME) && !it.endsWith(ProjectJson.FILE_NAME)));
+        out,
+        copy ->
+            new CommittedFolder(out)
+                .copyTo(
+                    copy,
+                    it ->
+                        !it.endsWith(ResultJson.FILE_NAME) && !it.endsWith(ProjectJson.FILE_NAME)));
   }
 
   private OutputCopy(Path out, Consumer<Path> fill) {

@@ -1,6 +1,5 @@
 package org.farkas.app.questions;
 
-import org.farkas.app.committed.OutputCopy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.committed.OutputCopy;
 import org.farkas.app.committed.text.SuiteMerge;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.report.LineQuery;

@@ -1,6 +1,5 @@
 package org.farkas.app.questions;
 
-import org.farkas.app.committed.OutputCopy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.CommittedFolder;
+import org.farkas.app.committed.OutputCopy;
 import org.farkas.app.existing.TreeCopy;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;

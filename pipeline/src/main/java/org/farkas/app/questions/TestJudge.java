@@ -1,6 +1,5 @@
 package org.farkas.app.questions;
 
-import org.farkas.app.committed.OutputCopy;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.committed.OutputCopy;
 import org.farkas.app.committed.text.GivenTest;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.options.Options;

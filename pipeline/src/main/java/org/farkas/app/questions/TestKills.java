@@ -1,6 +1,5 @@
 package org.farkas.app.questions;
 
-import org.farkas.app.committed.OutputCopy;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.committed.OutputCopy;
 import org.farkas.model.Mutant;
 import org.jspecify.annotations.NullMarked;
 

@@ -32,7 +32,8 @@ public record ReplayResult(
         ResultFolders.holding(copy, ResultJson.FILE_NAME).stream()
             .filter(it -> scope.isWhole() || it.endsWith(scope.unit()))
             .map(
-                it -> ReplayedUnit.of(scope.out().resolve(copy.relativize(it)), it, scope.function()))
+                it ->
+                    ReplayedUnit.of(scope.out().resolve(copy.relativize(it)), it, scope.function()))
             .toList();
     return new ReplayResult(
         units,

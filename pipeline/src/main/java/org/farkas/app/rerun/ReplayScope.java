@@ -1,12 +1,5 @@
 package org.farkas.app.rerun;
 
-import org.farkas.report.Outline;
-import org.farkas.job.options.Settings;
-import org.farkas.job.options.Setting;
-import org.farkas.job.options.Options;
-import org.farkas.base.json.RecordJson;
-import org.farkas.app.committed.RunRecord;
-import org.farkas.report.json.ProjectJson;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,10 +9,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.committed.RecordFile;
+import org.farkas.app.committed.RunRecord;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.RecordJson;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
+import org.farkas.job.options.Settings;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.report.Outline;
+import org.farkas.report.json.ProjectJson;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -43,7 +43,9 @@ public record ReplayScope(Path out, String unit, String function) {
     Path real = ProjectFiles.real(folder);
     return Stream.iterate(real, Objects::nonNull, Path::getParent)
         .limit(MAX_DEPTH + 1)
-        .filter(it -> new CommittedFolder(it).exists() || Files.exists(it.resolve(ProjectJson.FILE_NAME)))
+        .filter(
+            it ->
+                new CommittedFolder(it).exists() || Files.exists(it.resolve(ProjectJson.FILE_NAME)))
         .findFirst()
         .flatMap(
             out ->
@@ -95,14 +97,18 @@ public record ReplayScope(Path out, String unit, String function) {
     return folder.exists()
         ? folder.paths()
         : ResultFolders.holding(out, Outline.FILE_NAME).stream()
-            .map(it -> RunRecord.resolved(it, RecordJson.tree(it.resolve(Outline.FILE_NAME)).path("root").asText()))
+            .map(
+                it ->
+                    RunRecord.resolved(
+                        it, RecordJson.tree(it.resolve(Outline.FILE_NAME)).path("root").asText()))
             .distinct()
             .toList();
   }
 
   /** Without stored options, the criterion is that of the results. */
   public Settings defaults() {
-    String criterion = RecordJson.tree(out.resolve(ProjectJson.FILE_NAME)).path("criterion").asText();
+    String criterion =
+        RecordJson.tree(out.resolve(ProjectJson.FILE_NAME)).path("criterion").asText();
     return new CommittedFolder(out).exists() || criterion.isEmpty()
         ? Settings.NONE
         : new Settings(List.of(new Setting(Options.CRITERION, criterion)));

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.report.coverage.Printable;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.console.Phrases;
+import org.farkas.report.coverage.Printable;
 import org.jspecify.annotations.NullMarked;
 
 /** What {@code farkas replay} prints: a line for each suite, and below it what has changed. */
@@ -55,7 +55,9 @@ public final class ReplayText {
     unit.targets().stream()
         .filter(it -> !it.covered())
         .filter(it -> allGaps || unit.lost().contains(it.id()))
-        .map(it -> line(it, "not covered" + (unit.lost().contains(it.id()) ? ", but was before" : "")))
+        .map(
+            it ->
+                line(it, "not covered" + (unit.lost().contains(it.id()) ? ", but was before" : "")))
         .distinct()
         .forEach(lines::add);
     unit.contradicted().forEach(it -> lines.add(line(it, "is covered, but was proved infeasible")));

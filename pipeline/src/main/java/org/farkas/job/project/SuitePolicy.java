@@ -1,7 +1,7 @@
 package org.farkas.job.project;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -48,7 +48,14 @@ public record SuitePolicy(
     List<String> patterns = settings.all(Options.ACCEPT_ONLY);
     return settings.get(Options.ONLY_CHECK)
         ? new SuitePolicy(
-            false, List.of(), false, false, true, Set.of(), settings.get(Options.ONLY_OWN_SUITES), settings.find(Options.ONLY_REPLAY))
+            false,
+            List.of(),
+            false,
+            false,
+            true,
+            Set.of(),
+            settings.get(Options.ONLY_OWN_SUITES),
+            settings.find(Options.ONLY_REPLAY))
         : new SuitePolicy(
             settings.get(Options.ACCEPT) && patterns.isEmpty(),
             patterns,
@@ -66,7 +73,14 @@ public record SuitePolicy(
   /** The same if it may accept only the tests of some functions, and revises none. */
   SuitePolicy limitedTo(List<String> functions) {
     return new SuitePolicy(
-        false, accept ? functions : acceptOnly, false, false, checks, lines, ignoresInstalled, replayed);
+        false,
+        accept ? functions : acceptOnly,
+        false,
+        false,
+        checks,
+        lines,
+        ignoresInstalled,
+        replayed);
   }
 
   /** Whether the run searches for the targets of a line. */
@@ -85,8 +99,8 @@ public record SuitePolicy(
   }
 
   /** Whether a replay leaves out a module or class. */
-  public boolean skips(String name, boolean hasSuite) {
-    return replayed.filter(it -> !hasSuite || !(it.isEmpty() || it.equals(name))).isPresent();
+  public boolean skips(String name, boolean hasTests) {
+    return replayed.filter(it -> !hasTests || !(it.isEmpty() || it.equals(name))).isPresent();
   }
 
   /** Counts the tests that a run could not polish, and tells the user if there are any. */

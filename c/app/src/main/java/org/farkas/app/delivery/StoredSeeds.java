@@ -75,11 +75,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
             SeedFit.Fitted fitted = test.fitted(source);
             if (fitted.inputs().isPresent()) {
               InputVector inputs = fitted.inputs().get();
-              tests.add(
-                  new Seed(
-                      test,
-                      inputs,
-                      !unclean.contains(test.id())));
+              tests.add(new Seed(test, inputs, !unclean.contains(test.id())));
             } else {
               messages.add(
                   "stored test %s of %s is left out: %s"

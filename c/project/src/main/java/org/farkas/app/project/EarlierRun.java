@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.kept.JudgedSuite;
+import org.farkas.app.project.module.MeasuredModule;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
@@ -51,7 +52,10 @@ final class EarlierRun {
 
   /** Whether a replay leaves out the module. */
   boolean isSkipped() {
-    return project.options.policy().skips(source.name(), project.committed(source).isPresent());
+    boolean hasTests =
+        project.committed(source).isPresent()
+            || stored.filter(it -> !it.settings().equals(MeasuredModule.SETTINGS)).isPresent();
+    return project.options.policy().skips(source.name(), hasTests);
   }
 
   /** Waits for the run of the committed suite. */
@@ -69,7 +73,10 @@ final class EarlierRun {
             && stored.filter(it -> it.hasSameSources(layout.root())).isPresent();
     project.user.status(file, "running the suite of " + file);
     Optional<JudgedSuite> run =
-        project.committed(source).filter(_ -> !isSkipped()).map(it -> JudgedSuite.of(it, layout, same, whole));
+        project
+            .committed(source)
+            .filter(_ -> !isSkipped())
+            .map(it -> JudgedSuite.of(it, layout, same, whole));
     project.user.finished(file);
     run.filter(JudgedSuite::isExcused)
         .ifPresent(

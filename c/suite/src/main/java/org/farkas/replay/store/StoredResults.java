@@ -93,5 +93,4 @@ public record StoredResults(SortedMap<String, Value> values) {
           false;
     };
   }
-
 }

@@ -141,10 +141,13 @@ public final class KeptSuite {
   private void decide(String test, Change change) {
     boolean known = review.text().tests().contains(test);
     boolean edited =
-        !options.force() && !review.volatileTests.problems.containsKey(test) && (known ? review.team.tests().contains(test) : review.team.hasText());
+        !options.force()
+            && !review.volatileTests.problems.containsKey(test)
+            && (known ? review.team.tests().contains(test) : review.team.hasText());
     if (!edited
         && !isLeftOut(test)
-        && !(review.volatileTests.problems.containsKey(test) && review.code.functions().leavesOut(change.function()))
+        && !(review.volatileTests.problems.containsKey(test)
+            && review.code.functions().leavesOut(change.function()))
         && options.policy().accepts(change, test, review.declarations.called(change.function()))) {
       accepted.add(change);
       removed.add(test);

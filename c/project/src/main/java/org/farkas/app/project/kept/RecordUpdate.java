@@ -1,7 +1,5 @@
 package org.farkas.app.project.kept;
 
-import org.farkas.criteria.SuitePlan.PlannedTest;
-import org.farkas.app.search.ReadSearch;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.HashSet;
 import java.util.List;
@@ -21,9 +19,11 @@ import org.farkas.app.committed.SuiteRecord.Fact;
 import org.farkas.app.committed.SuiteRecord.Section;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.store.ModuleHeader;
+import org.farkas.app.search.ReadSearch;
 import org.farkas.certificate.ProofHint;
 import org.farkas.certificate.json.ProofHintJson;
 import org.farkas.criteria.Ledger;
+import org.farkas.criteria.SuitePlan.PlannedTest;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.output.OutputFile;

@@ -21,12 +21,12 @@ import org.farkas.app.project.store.StoredEntries;
 import org.farkas.app.search.ReadSearch;
 import org.farkas.base.Budget;
 import org.farkas.base.json.RecordJson;
+import org.farkas.model.RunEnd;
 import org.farkas.replay.store.StoredResults;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.report.ModuleReport.Change;
 import org.farkas.search.Candidate;
 import org.farkas.testcase.InputVector;
-import org.farkas.model.RunEnd;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -74,7 +74,8 @@ final class VolatileTests {
       entryOf(section, expected)
           .ifPresent(entry -> compare(function, expected, inputs(section, entry)));
     }
-    if (section.all(Fact.EXPECTED).isEmpty() && code.engine().source().function(function).isPresent()) {
+    if (section.all(Fact.EXPECTED).isEmpty()
+        && code.engine().source().function(function).isPresent()) {
       cached(function).forEach(test -> compare(function, test));
     }
   }
@@ -121,7 +122,8 @@ final class VolatileTests {
             .map(
                 it ->
                     "%s is %s, expected %s"
-                        .formatted(it.getKey(), now.getOrDefault(it.getKey(), "gone"), it.getValue()))
+                        .formatted(
+                            it.getKey(), now.getOrDefault(it.getKey(), "gone"), it.getValue()))
             .collect(Collectors.joining("; "));
   }
 

@@ -144,7 +144,9 @@ public final class ModuleRun {
               options.policy(),
               target -> verdicts.fromCallers(target).isPresent()));
     }
-    searches.values().stream().filter(each -> tentative || module.suite().hasChangedVolatileTests(each.name())).forEach(each -> each.store().hold());
+    searches.values().stream()
+        .filter(each -> tentative || module.suite().hasChangedVolatileTests(each.name()))
+        .forEach(each -> each.store().hold());
   }
 
   /** A search for some lines leaves out the functions that have neither them nor tests. */
@@ -464,6 +466,7 @@ public final class ModuleRun {
     }
     List<ModuleReport.Change> changes = new ArrayList<>(module.suite().changes());
     if (options.policy().checks()
+        && !options.policy().replays()
         && judged.isEmpty()
         && !searches.isEmpty()
         && !module.waitsForLibrary()) {
