@@ -287,8 +287,8 @@ public final class Options {
       number("volatile-reads", "N", INPUTS, FILE, C, NOT_CPP, new Default("0"))
           .help(
               "Let the first N volatile reads return new values (default: 0).",
-              "This imitates hardware and interrupts. No suite holds such tests;",
-              "'farkas check' and 'farkas replay' run them.");
+              "This imitates hardware and interrupts. No suite holds such tests;"
+                  + " 'farkas check' and 'farkas replay' run them.");
   public static final Option<String> ALLOCATORS =
       text("allocators", "NAME(ROLES)", INPUTS, LIST, FILE, C, NOT_CPP)
           .help(
