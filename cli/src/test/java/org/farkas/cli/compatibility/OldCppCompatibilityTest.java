@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.json.RecordJson;
 import org.farkas.cli.CommandLineFixture;
+import org.farkas.cli.WithoutLibrarySearch;
 import org.farkas.cli.fixtures.StoredFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The C++ tests and certificates of 4939df9d and c591462f, whose entries Farkas no longer plans.
  * See compatibility/README.md.
  */
+@WithoutLibrarySearch
 class OldCppCompatibilityTest extends CommandLineFixture {
   private static final Pattern TEST = Pattern.compile("(?ms)^(static void test_|TEST\\().*?^}$");
 
@@ -124,7 +126,7 @@ class OldCppCompatibilityTest extends CommandLineFixture {
         "if (level > 300)",
         "int level = this->level; asm(\"addl $0, %0\" : \"+r\"(level)); if (level > 300)");
 
-    assertThat(run("generate", "--budget=1s")).as(said()).isZero();
+    assertThat(run("generate", "--budget=1s")).as(said()).isEqualTo(ZERO_WITH_GAPS);
 
     assertThat(said()).contains("could not be confirmed or found again: `level > 300` true");
     assertThat(targets().path("infeasible").asInt()).isZero();

@@ -69,7 +69,7 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
             "stubs (read_pressure)",
             "read_pressure() = 6;");
     assertThat(succeed("explain", "cpp", "gauge.cpp:10"))
-        .contains("open  `level > 300` true", "earlier release", "self->level = 10;");
+        .contains("open: `level > 300` true", "earlier release", "self->level = 10;");
     assertThat(succeed("explain", "java", "Tickets.java:8"))
         .contains("covered  `sold > 1` true", "assertEquals(50, Tickets.sell(2));");
   }
