@@ -58,6 +58,11 @@ record CodeUnderTest(Optional<Path> path, boolean isJava, RunConfiguration confi
     return isJava ? Option.Language.JAVA : Option.Language.C;
   }
 
+  /** Whether the user chooses functions or classes, whose results the console shows in detail. */
+  boolean isFiltered(Session session) {
+    return isJava ? javaInput().isFiltered() : cOptions(session).choosesFunctions();
+  }
+
   JavaInput javaInput() {
     return JavaSettings.input(path, configuration.settings());
   }

@@ -100,6 +100,7 @@ final class GenerateCommand extends Subcommand {
               FormatArguments.after(
                   () -> generate(session, code),
                   settings,
+                  settings.get(Options.ONLY_CHECK) || !code.isFiltered(session),
                   ResultArguments.languages(session, true),
                   console,
                   console::print));

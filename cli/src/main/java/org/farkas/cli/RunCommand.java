@@ -105,7 +105,7 @@ final class RunCommand extends Subcommand {
     console.print("All results: " + out.resolve(StoredRuns.path(run.board())) + "\n");
     if (board.isPresent()) {
       new ReportJob(out, Optional.empty(), ResultArguments.languages(session, false), console)
-          .update(Set.of(), false)
+          .update(Set.of(), /* byDefault= */ true, /* allFindings= */ false)
           .forEach(file -> console.print("Report: " + file + "\n"));
     }
     return session.budget().cancelled() ? ExitStatus.INTERRUPTED : status;

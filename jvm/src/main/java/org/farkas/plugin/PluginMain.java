@@ -62,6 +62,7 @@ public final class PluginMain {
             FormatArguments.after(
                 () -> generate(input, configuration, log),
                 settings,
+                /* byDefault= */ true,
                 (_, folder, _) ->
                     new JavaResult(folder, new CertificateChecks(folder, _ -> Optional.empty())),
                 log,

@@ -57,10 +57,13 @@ public final class FormatArguments {
 
   /**
    * Runs {@code generate}, and then writes its reports. Only one that was asked for can fail it.
+   *
+   * @param byDefault whether a folder without an HTML report gets one unasked
    */
   public static ExitStatus after(
       Supplier<ExitStatus> generate,
       Settings settings,
+      boolean byDefault,
       ResultLanguage.Choice languages,
       UserInterface console,
       Consumer<String> out) {
@@ -73,7 +76,7 @@ public final class FormatArguments {
         ReportJob job =
             new ReportJob(settings.get(Options.OUT), Optional.empty(), languages, console)
                 .withRequirements(settings);
-        out.accept(lines(job.update(formats, settings.get(Options.ALL_FINDINGS))));
+        out.accept(lines(job.update(formats, byDefault, settings.get(Options.ALL_FINDINGS))));
       } catch (DiagnosticException e) {
         if (formats.isEmpty()) {
           console.note("the report was not written: " + e.diagnostic().message());

@@ -131,8 +131,9 @@ public final class ReportJob {
    * be outdated. It checks certificates only for evidence, and keeps reports whose results are
    * unchanged.
    */
-  public List<Path> update(Set<ReportFormat> asked, boolean allFindings) {
-    boolean wanted = !asked.isEmpty() || results.isProject() || wasWritten(ReportFormat.HTML);
+  public List<Path> update(Set<ReportFormat> asked, boolean byDefault, boolean allFindings) {
+    boolean wanted =
+        !asked.isEmpty() || (byDefault && results.isProject()) || wasWritten(ReportFormat.HTML);
     if (!wanted || results.isEmpty()) {
       return List.of();
     }

@@ -193,7 +193,8 @@ public final class Options {
           .help(
               "Reports to write into OUT/report: html (default), lcov, lcov-mcdc, cobertura, sarif,"
                   + " junit, evidence or none.",
-              "Separate several with commas. Each includes html.");
+              "Separate several with commas. Each includes html. A run of chosen functions or"
+                  + " classes has no default, but renews the reports that exist.");
   public static final Option<Boolean> ALL_FINDINGS =
       toggle("all-findings", REPORTS, PROJECT, SAME_RESULTS)
           .help("Also list the less likely faults.");
