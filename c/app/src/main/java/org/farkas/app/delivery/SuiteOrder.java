@@ -3,6 +3,7 @@ package org.farkas.app.delivery;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.UnitEngine;
@@ -53,23 +54,25 @@ public record SuiteOrder(
         delivery.function(),
         delivery.function(),
         folder,
-        EmissionTests.of(delivery).stream().map(test -> checking(test, delivery, program)).toList(),
+        EmissionTests.of(delivery),
         delivery.plan(),
         program.clangFlags(),
         Path.of(""),
-        Budget.ofMillis(Long.MAX_VALUE));
+        Budget.ofMillis(Long.MAX_VALUE))
+        .checking(delivery.options().source().marks().postcondition(), program.source());
   }
 
   /** The unchanged source does not check its postcondition, so a test that violates it must. */
+  public SuiteOrder checking(Optional<Postcondition> postcondition, SourceModel source) {
+    List<EmissionTest> checked =
+        tests.stream().map(test -> checking(test, postcondition, source)).toList();
+    return new SuiteOrder(function, unit, folder, checked, plan, flags, flagsFrom, repairs);
+  }
+
   private static EmissionTest checking(
-      EmissionTest test, UnitEngine.Delivery delivery, Program program) {
-    SourceModel source = program.source();
+      EmissionTest test, Optional<Postcondition> postcondition, SourceModel source) {
     boolean violates = test.finding().isPresent() && test.title().contains(Postcondition.VIOLATED);
-    return delivery
-        .options()
-        .source()
-        .marks()
-        .postcondition()
+    return postcondition
         .filter(_ -> violates)
         .map(
             each ->

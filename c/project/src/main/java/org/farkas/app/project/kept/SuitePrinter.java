@@ -53,6 +53,7 @@ record SuitePrinter(ModuleCode code, Optional<SuiteBuild> committed, Budget repa
             plan,
             code.engine().program(),
             code.layout().root())
+        .checking(code.options("").source().marks().postcondition(), code.engine().source())
         .within(repairs);
   }
 
