@@ -64,11 +64,11 @@ public record ProofAdmission(
 
   /** For the proofs that a project has committed, which every machine must judge alike. */
   public static ProofAdmission ofCommittedProofs(
-      CheckedProgram engine, GenerateOptions options, Budget whole, long mostMillis) {
+      CheckedProgram engine, GenerateOptions options, boolean ownCallsOnly, Budget whole, long mostMillis) {
     return new ProofAdmission(
         engine,
         options,
-        /* ownCallsOnly= */ true,
+        ownCallsOnly,
         whole,
         LEAST_MILLIS,
         OptionalLong.of(mostMillis));

@@ -45,6 +45,9 @@ public final class StaticHelpers {
   private final Set<String> searchedThroughCallers = new HashSet<>();
   private final boolean allCallersKnown;
 
+  /** The helpers of a C file that no function whose address is taken can reach. */
+  private final Set<String> neverCalledBack = new HashSet<>();
+
   /** By C++ template, its instances, if their entries call all that the file makes. */
   private final Map<String, Set<String>> instances = new HashMap<>();
 
@@ -97,6 +100,9 @@ public final class StaticHelpers {
       }
     }
     helpers.values().forEach(searchedThroughCallers::addAll);
+    Function<String, Stream<? extends String>> callees = it -> calls.directCallees(it).stream();
+    neverCalledBack.addAll(callers.keySet());
+    neverCalledBack.removeAll(Reachable.fromAll(List.copyOf(calls.addressTaken()), callees));
     this.allCallersKnown = !HIDDEN_ENTRY.matcher(CallSequence.removed(text(program))).find();
   }
 
@@ -178,6 +184,11 @@ public final class StaticHelpers {
    */
   public boolean isSearchedThroughCallers(String function) {
     return searchedThroughCallers.contains(function);
+  }
+
+  /** Whether code without source may run a function, by its name or through a pointer. */
+  public boolean mayBeCalledBack(String function) {
+    return !neverCalledBack.contains(function);
   }
 
   /** The functions whose targets are searched through an entry point. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -80,10 +81,20 @@ final class ModuleVerdicts {
             .filter(it -> module.scopeOf(it).contains(target.function()))
             .toList();
     return module.chosen.leavesOut(target.function())
-            && callers.stream().allMatch(each -> proof(each, target).isPresent())
+            && callers.stream().allMatch(each -> provesWithCallbacks(each, target))
         ? Optional.of(
             joined(callers, target, callers.stream().map(Assumption::onlyCallsOf).toList()))
         : Optional.empty();
+  }
+
+  /** A stored proof from a run without a filter may have left the callbacks to other searches. */
+  private boolean provesWithCallbacks(String function, Target target) {
+    return verdict(function, target).orElse(null) instanceof Verdict.Infeasible proof
+        && (!module.helpers.mayBeCalledBack(target.function())
+            || Objects.requireNonNull(searches.get(function)).result().certificates().stream()
+                .filter(it -> it.id().equals(proof.certificate()))
+                .flatMap(it -> it.checked().stream())
+                .noneMatch(Certificate.Checked::ownCallsOnly));
   }
 
   /** The instances of a template that the module tests, if proofs for them are possible. */

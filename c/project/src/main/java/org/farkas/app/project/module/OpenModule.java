@@ -395,6 +395,16 @@ public final class OpenModule implements ModuleCode {
     return searched;
   }
 
+  /**
+   * Whether the proofs of a function may ignore that other code calls its callees. The other entry
+   * points of a module have their own searches, but the callbacks of a named function have none.
+   */
+  boolean provesOwnCallsOnly(String function) {
+    return !chosen.named().contains(function)
+        || scopeOf(function).stream()
+            .noneMatch(it -> !it.equals(function) && helpers.mayBeCalledBack(it));
+  }
+
   /** The targets of some functions, without those that existing tests cover. */
   Ledger ledger(Set<String> scope) {
     Ledger all = Ledger.of(engine.source(), options.general().criterion(), scope);
