@@ -90,8 +90,15 @@ class SourceCasesTest extends CommandLineFixture {
     JsonNode result = run(tested);
 
     compare(tested, result);
-    assertThat(result.get("tests").findValuesAsText("program"))
+    // C++ has no test program for findings.
+    List<String> unwritten =
+        tested.file().toString().endsWith(".cpp")
+            ? result.get("findings").findValuesAsText("test")
+            : List.of();
+    assertThat(result.get("tests"))
         .as("%s: its tests%n%s", tested, said())
+        .filteredOn(test -> !unwritten.contains(test.get("id").asText()))
+        .extracting(test -> test.get("program").asText())
         .isSubsetOf("compared", "finding");
     for (String command : tested.commands()) {
       assertThat(farkas(command, results().toString())).as("%s: %s", tested, said()).isZero();

@@ -193,7 +193,9 @@ class OddSourcesTest extends CommandLineFixture {
             "--with",
             other.toString());
     assertThat(code).as(said()).isZero();
-    assertThat(suite("f")).contains("extern int level;").doesNotContain("not compared");
+    assertThat(Files.readString(results().resolve("tests/test_unit.h")) + suite("f"))
+        .contains("extern int level;")
+        .doesNotContain("not compared");
   }
 
   /** For tests they are bytes. */

@@ -64,14 +64,13 @@ public record ProofAdmission(
 
   /** For the proofs that a project has committed, which every machine must judge alike. */
   public static ProofAdmission ofCommittedProofs(
-      CheckedProgram engine, GenerateOptions options, boolean ownCallsOnly, Budget whole, long mostMillis) {
+      CheckedProgram engine,
+      GenerateOptions options,
+      boolean ownCallsOnly,
+      Budget whole,
+      long mostMillis) {
     return new ProofAdmission(
-        engine,
-        options,
-        ownCallsOnly,
-        whole,
-        LEAST_MILLIS,
-        OptionalLong.of(mostMillis));
+        engine, options, ownCallsOnly, whole, LEAST_MILLIS, OptionalLong.of(mostMillis));
   }
 
   /** Returns the result with the checked certificates, and corrects the ledger. */

@@ -51,14 +51,14 @@ public record SuiteOrder(
   public static SuiteOrder of(UnitEngine.Delivery delivery, Program program) {
     Path folder = delivery.folder().path().toAbsolutePath().normalize().resolve("tests");
     return new SuiteOrder(
-        delivery.function(),
-        delivery.function(),
-        folder,
-        EmissionTests.of(delivery),
-        delivery.plan(),
-        program.clangFlags(),
-        Path.of(""),
-        Budget.ofMillis(Long.MAX_VALUE))
+            delivery.function(),
+            delivery.function(),
+            folder,
+            EmissionTests.of(delivery),
+            delivery.plan(),
+            program.clangFlags(),
+            Path.of(""),
+            Budget.ofMillis(Long.MAX_VALUE))
         .checking(delivery.options().source().marks().postcondition(), program.source());
   }
 

@@ -85,7 +85,8 @@ final class CommittedProofs {
     long mostMillis = policy.checks() ? MOST_CHECK_MILLIS : MOST_GENERATE_MILLIS;
     try {
       StrategyResult admitted =
-          ProofAdmission.ofCommittedProofs(module.engine, options, module.provesOwnCallsOnly(function), whole, mostMillis)
+          ProofAdmission.ofCommittedProofs(
+                  module.engine, options, module.provesOwnCallsOnly(function), whole, mostMillis)
               .admitted(claims(hint, ledger, options), ledger, 0);
       return PassMerge.of(before, admitted, scope, ledger, before.tests(), PassMerge.Kind.EXTRA);
     } catch (DiagnosticException e) {

@@ -126,7 +126,11 @@ final class FunctionSearch implements SearchPasses.Unit {
         new FunctionSteps(
             module.engine,
             new ProofAdmission(
-                module.engine, options, module.provesOwnCallsOnly(name), time.whole(), checkMillis));
+                module.engine,
+                options,
+                module.provesOwnCallsOnly(name),
+                time.whole(),
+                checkMillis));
     this.strengthening = new FunctionStrengthening(module, name, scope, time, steps);
     this.choice = new TestChoice(module, scope, options.work(), time.whole());
     this.committedProofs = new CommittedProofs(module, name, scope, policy, time.whole());
