@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import org.farkas.job.options.Option;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -50,18 +51,20 @@ record OutputFolders(Session session) {
    */
   <T> T readingInputs(CodeUnderTest code, Function<CodeUnderTest, T> command) {
     RunConfiguration run = code.configuration();
-    List<Setting> inputs =
-        run.settings()
-            .filter(it -> List.of(Options.SEEDS, Options.MERGE).contains(it.option()))
-            .entries();
+    List<Option<?>> options = List.of(Options.SEEDS, Options.MERGE);
+    List<Setting> inputs = run.settings().filter(it -> options.contains(it.option())).entries();
+    Settings others = run.given().filter(it -> !options.contains(it.option()));
     return readingEach(
         inputs,
         List.of(),
-        opened -> {
-          Settings given =
-              opened.equals(inputs) ? run.given() : run.given().overriddenBy(new Settings(opened));
-          return command.apply(new CodeUnderTest(code.path(), code.isJava(), run.withGiven(given)));
-        });
+        opened ->
+            command.apply(
+                opened.equals(inputs)
+                    ? code
+                    : new CodeUnderTest(
+                        code.path(),
+                        code.isJava(),
+                        run.ignoring(options).withGiven(others.followedBy(new Settings(opened))))));
   }
 
   private <T> T readingEach(

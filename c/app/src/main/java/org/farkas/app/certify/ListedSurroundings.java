@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** What the assumptions of a certificate say of the surroundings. */
 @NullMarked
-final class ListedSurroundings {
+public final class ListedSurroundings {
   private ListedSurroundings() {}
 
   /** Those in which the certificate claims to hold. */
@@ -41,7 +41,7 @@ final class ListedSurroundings {
   }
 
   /** Whether it lists an assumption about the surroundings that no user has accepted. */
-  static boolean unaccepted(Certificate certificate, SourceModel source) {
+  public static boolean unaccepted(Certificate certificate, SourceModel source) {
     return certificate.assumptions().stream().anyMatch(each -> needsAcceptance(each, source));
   }
 

@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import org.farkas.app.certify.ListedSurroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +81,7 @@ final class ProofsAgainstTests {
             .flatMap(basis -> Criteria.named(basis.criterion()));
     if (criterion.isEmpty()
         || !CertificateDigest.intact(text)
+ || ListedSurroundings.unaccepted(certificate, module.engine.source())
         || !Contradiction.holdsForAllCalls(certificate.assumptions())) {
       return List.of();
     }
