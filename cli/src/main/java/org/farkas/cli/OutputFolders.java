@@ -1,11 +1,11 @@
 package org.farkas.cli;
 
-import org.farkas.job.options.Option;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.app.config.RunConfiguration;
+import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;

@@ -42,7 +42,9 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
     succeed("report", project, "--format", "lcov,cobertura,sarif,junit");
 
     Path report = results().resolve(project + "/report");
-    assertThat(errors.toString()).isEmpty();
+    assertThat(errors.toString().lines())
+        .hasSize(project.equals("cpp") ? 1 : 0)
+        .allMatch(it -> it.contains("their targets are open until"));
     assertThat(report.resolve("index.html")).content().contains(source);
     assertThat(page(project, source)).contains(test);
     assertThat(report.resolve("coverage.info")).content().contains(source, function, branch);

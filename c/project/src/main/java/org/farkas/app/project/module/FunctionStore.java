@@ -135,7 +135,7 @@ final class FunctionStore {
         new FunctionResult(
             FunctionResult.numbered(withKills.orElse(confirmed.candidates())),
             confirmed.findings(),
-            List.of(),
+            confirmed.requiredPreconditions(),
             confirmed.mismatches(),
             List.of(),
             Map.of(),

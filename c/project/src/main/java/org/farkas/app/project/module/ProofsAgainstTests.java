@@ -1,6 +1,5 @@
 package org.farkas.app.project.module;
 
-import org.farkas.app.certify.ListedSurroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.app.certify.ListedSurroundings;
 import org.farkas.app.delivery.CertificateFiles;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.project.store.ProjectLayout;
@@ -81,7 +81,7 @@ final class ProofsAgainstTests {
             .flatMap(basis -> Criteria.named(basis.criterion()));
     if (criterion.isEmpty()
         || !CertificateDigest.intact(text)
- || ListedSurroundings.unaccepted(certificate, module.engine.source())
+        || ListedSurroundings.unaccepted(certificate, module.engine.source())
         || !Contradiction.holdsForAllCalls(certificate.assumptions())) {
       return List.of();
     }

@@ -21,8 +21,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param sourceHash of the module when the places in this record were true
  * @param finished whether the search is to get no further pass
- * @param calls for C++, a hash of the plan of its entry; older files also have the stub calls of
- *     each test
+ * @param calls always empty
  * @param roles by test; empty until the suite of the module is chosen
  * @param stages those that have ended since the last pass
  */
