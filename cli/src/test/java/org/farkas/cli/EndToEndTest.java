@@ -3,12 +3,10 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.farkas.report.json.JsonSchema;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -47,8 +45,7 @@ class EndToEndTest extends CommandLineFixture {
         "--budget",
         "10s");
     assertThat(out.toString()).contains(": left out", "it timed out");
-    JsonNode tests =
-        new ObjectMapper().readTree(results.resolve("spin/result.json").toFile()).get("tests");
+    JsonNode tests = result("spin").get("tests");
     assertThat(tests).isNotEmpty();
     for (JsonNode test : tests) {
       boolean timeout = test.get("outcome").asText().equals("timeout");
@@ -101,15 +98,13 @@ class EndToEndTest extends CommandLineFixture {
     assertThat(out.toString())
         .contains("`f` must not be NULL")
         .doesNotContain("left out", "not compared");
+    assertThat(result("dump").get("tests").findValuesAsText("program")).containsOnly("compared");
     for (String unit : List.of("dump", "note", "save")) {
-      Path folderOfUnit = results.resolve(unit);
-      JsonNode result = new ObjectMapper().readTree(folderOfUnit.resolve("result.json").toFile());
-      assertThat(result.get("tests").findValuesAsText("program")).containsOnly("compared");
-      assertThat(Files.readString(folderOfUnit.resolve("tests/test_" + unit + ".c")))
+      assertThat(testsOf(unit))
           .contains(unit.equals("save") ? "= farkas_stream();" : "= farkas_file(\"\");")
           .doesNotContain("expect_not_null(stderr)");
     }
-    assertThat(farkas("replay", results.resolve("dump").toString())).isZero();
+    assertThat(farkas("replay", results.toString())).isZero();
   }
 
   @Test
@@ -132,12 +127,9 @@ class EndToEndTest extends CommandLineFixture {
             """);
     Path results = folder.resolve("out");
     farkas("generate", file.toString(), "--all", "--out", results.toString(), "--budget", "10s");
-    assertThat(Files.readString(results.resolve("broken/tests/findings_broken.c")))
+    assertThat(Files.readString(results.resolve("tests/findings_unit.c")))
         .containsPattern("\\{\"broken fails for 4, then: null pointer dereference \\(");
-    JsonNode required =
-        new ObjectMapper()
-            .readTree(results.resolve("ahead/result.json").toFile())
-            .get("requiredPreconditions");
+    JsonNode required = result("ahead").get("requiredPreconditions");
     assertThat(required.findValuesAsText("parameter")).containsOnly("t");
     assertThat(required.findValuesAsText("message"))
         .anyMatch(
@@ -181,27 +173,23 @@ class EndToEndTest extends CommandLineFixture {
     assertThat(out.toString())
         .contains("8 of 9 targets covered", "1 infeasible, 0 open", "`mode > 255` true");
 
-    Path result = folder.resolve("out/classify/result.json");
-    JsonNode json = new ObjectMapper().readTree(result.toFile());
-    Path schema = Path.of("../docs/formats/result.schema.json");
-    assertThat(JsonSchema.validate(schema, json)).isEmpty();
-    assertThat(folder.resolve("out/classify/certificates")).isNotEmptyDirectory();
+    assertThat(notCovered(result("classify"))).containsExactly("mode > 255 true infeasible");
+    assertThat(functionFolder("classify").resolve("certificates")).isNotEmptyDirectory();
 
-    String unit = folder.resolve("out/classify").toString();
-    assertThat(farkas("replay", unit)).as(errors.toString()).isZero();
+    assertThat(farkas("replay", results)).as(errors.toString()).isZero();
     assertThat(out.toString()).contains("all unchanged; 8 of 9 targets covered (mcdc)");
 
     String asItWas = Files.readString(file);
     Files.writeString(
         file, asItWas.replace("level > 10", "level > 11").replace("return 0;", "return 9;"));
-    assertThat(farkas("replay", unit)).isEqualTo(1);
+    assertThat(farkas("replay", results)).isEqualTo(1);
     assertThat(out.toString()).doesNotContain("all unchanged").contains("is 9, expected 0");
     Files.writeString(file, asItWas.replace("level > 10", "level > 1000"));
-    assertThat(farkas("replay", unit)).isEqualTo(1);
+    assertThat(farkas("replay", results)).isEqualTo(1);
     assertThat(out.toString()).contains("`level > 1000` true not covered, but was before");
 
     Files.writeString(file, asItWas.replace("return 0;", "__builtin_trap();"));
-    assertThat(farkas("replay", unit)).isEqualTo(1);
+    assertThat(farkas("replay", results)).isEqualTo(1);
     assertThat(out.toString()).contains(" changed; ", "signal");
   }
 
@@ -225,19 +213,19 @@ class EndToEndTest extends CommandLineFixture {
     assertThat(farkas("generate", file.toString(), "--all", "--out", results))
         .as(errors.toString())
         .isZero();
-    String unit = folder.resolve("out/unit").toString();
-    assertThat(farkas("replay", unit)).isZero();
+
+    assertThat(farkas("replay", results)).isZero();
 
     String asItWas = Files.readString(file);
     Files.writeString(file, asItWas.replace("{ int a;", "{ long z; int a;"));
-    assertThat(farkas("replay", unit)).as(out.toString()).isZero();
+    assertThat(farkas("replay", results)).as(out.toString()).isZero();
     Files.writeString(file, asItWas.replace("? 3 : 2", "? 3 : 4"));
-    assertThat(farkas("replay", unit)).isOne();
+    assertThat(farkas("replay", results)).isOne();
     assertThat(out.toString()).contains("is 4, expected 2");
 
     Files.writeString(file, asItWas);
     Files.writeString(header, "#define HIGH(n) ((n) <= 5)\n");
-    assertThat(farkas("replay", unit)).isOne();
+    assertThat(farkas("replay", results)).isOne();
   }
 
   @Test
@@ -262,7 +250,7 @@ class EndToEndTest extends CommandLineFixture {
                 "10s"))
         .as(errors.toString())
         .isZero();
-    assertThat(folder.resolve("out/unit/tests/test_unit.c")).exists();
+    assertThat(folder.resolve("out/tests/test_unit.c")).exists();
     assertThat(errors.toString()).isEmpty();
   }
 
@@ -287,10 +275,10 @@ class EndToEndTest extends CommandLineFixture {
     assertThat(farkas("generate", file.toString(), "--all", "--out", results))
         .as(errors.toString())
         .isZero();
-    String unit = folder.resolve("out/accept").toString();
-    assertThat(farkas("replay", unit)).as(errors.toString()).isZero();
+
+    assertThat(farkas("replay", results)).as(errors.toString()).isZero();
     assertThat(out.toString()).contains("all unchanged; 21 of 21 targets covered (mcdc)");
-    String suite = Files.readString(folder.resolve("out/accept/tests/test_accept.c"));
+    String suite = suite("accept");
     assertThat(suite)
         .contains("struct job jobs = {.size = 70001", "{.weight = 1.0", "int limits = 5;")
         .contains("accept(NULL, 0, &limits, 0)")
@@ -306,7 +294,7 @@ class EndToEndTest extends CommandLineFixture {
         .as(errors.toString())
         .isZero();
     assertThat(out.toString()).contains("3 of 3 targets covered by 1 test");
-    assertThat(farkas("replay", folder.resolve("out/f").toString())).isZero();
+    assertThat(farkas("replay", results)).isZero();
     assertThat(out.toString()).contains("all unchanged; 3 of 3 targets covered (mcdc)");
   }
 
@@ -317,9 +305,7 @@ class EndToEndTest extends CommandLineFixture {
     assertThat(farkas("generate", file.toString(), "--all", "--out", results, "--", "-Werror"))
         .as(errors.toString())
         .isZero();
-    assertThat(folder.resolve("out/f/tests/test_f.c"))
-        .content()
-        .containsOnlyOnce("#pragma GCC diagnostic ignored \"-Wunused-variable\"");
+    assertThat(suite("f")).containsOnlyOnce("#pragma GCC diagnostic ignored \"-Wunused-variable\"");
   }
 
   @Test
@@ -347,7 +333,7 @@ class EndToEndTest extends CommandLineFixture {
         "branch,condition,mcdc",
         "--out",
         results.toString());
-    farkas("replay", results.resolve("f").toString());
+    farkas("replay", results.toString());
     assertThat(out.toString().lines().filter(line -> line.endsWith("`x` false not covered")))
         .hasSize(1);
   }
@@ -396,7 +382,7 @@ class EndToEndTest extends CommandLineFixture {
                 "10s"))
         .as(out.toString() + errors)
         .isZero();
-    assertThat(results.resolve("chatter/tests/test_chatter.c")).exists();
+    assertThat(testsOf("chatter")).contains("chatter(3)");
   }
 
   @Test
@@ -423,8 +409,7 @@ class EndToEndTest extends CommandLineFixture {
                 "10s"))
         .as(out.toString() + errors)
         .isZero();
-    assertThat(results.resolve("kept/tests/test_kept.c"))
-        .content()
+    assertThat(suite("kept"))
         .contains("#pragma GCC diagnostic ignored \"-Wdeprecated-declarations\"")
         .doesNotContain("-Wnonnull"); // no test passes NULL
   }

@@ -42,7 +42,8 @@ class SeedsTest extends CommandLineFixture {
   }
 
   private List<StoredTest> stored(String from) {
-    return SuiteStore.read(folder.resolve(from + "/f/tests/inputs.json")).tests();
+    return SuiteStore.read(functionFolder(folder.resolve(from), "f").resolve("tests/inputs.json"))
+        .tests();
   }
 
   private JsonNode resultIn(String from) throws IOException {
@@ -100,10 +101,11 @@ class SeedsTest extends CommandLineFixture {
     assertThat(resultIn("new").get("tests").findValuesAsText("program")).containsOnly("compared");
 
     // Nothing is left to fill: the same tests again, whatever is superfluous among them.
-    assertThat(generateInto("again", grown, "--criterion=statement", seeds("new/f"))).isZero();
+    assertThat(generateInto("again", grown, "--criterion=statement", seeds("new/modules/unit/f")))
+        .isZero();
     assertThat(errors.toString()).doesNotContain("no stored suite", "not a valid stored suite");
     assertThat(stored("again")).hasSameSizeAs(after);
-    assertThat(Files.readString(folder.resolve("again/f/tests/test_f.c")))
+    assertThat(Files.readString(folder.resolve("again/tests/test_unit.c")))
         .contains("Kept from an earlier run (--seeds).");
   }
 
@@ -121,12 +123,13 @@ class SeedsTest extends CommandLineFixture {
           + " }|'sensor' is no longer a stub",
     };
     for (String change : changes) {
+      deleteResults();
       String[] parts = change.split("\\|");
       assertThat(BEFORE).contains(parts[0]);
-      generateInto("new", BEFORE.replace(parts[0], parts[1]), "--criterion=branch", seeds("old"));
+      generateInto("out", BEFORE.replace(parts[0], parts[1]), "--criterion=branch", seeds("old"));
       assertThat(errors.toString())
           .contains("stored test test_", "inputs.json is left out: ", parts[2]);
-      assertThat(resultIn("new").at("/targets/covered").asInt()).isGreaterThan(5);
+      assertThat(resultIn("out").at("/targets/covered").asInt()).isGreaterThan(5);
     }
   }
 

@@ -34,6 +34,7 @@ class TargetKeysTest extends CommandLineFixture {
   }
 
   private JsonNode generate(Path file, String function, String criterion) throws IOException {
+    deleteResults();
     int exit =
         farkas(
             "generate",

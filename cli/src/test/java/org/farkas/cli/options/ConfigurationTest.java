@@ -92,16 +92,16 @@ class ConfigurationTest extends CommandLineFixture {
         farkas(List.of("generate", source.toString(), "--out", folder.resolve("out").toString()));
     assertThat(code).as(said()).isZero();
     assertThat(errors.toString()).contains("using the options in " + folder.resolve("farkas.yaml"));
-    JsonNode put = result("ring_put");
-    assertThat(put.get("precondition").asText()).isEqualTo("ring_ok");
-    assertThat(put.get("criterion").asText()).isEqualTo("mcdc");
-    assertThat(infeasible(put))
-        .containsExactly("ring.count > 8 true", "ring.head > 7 true", "value > 100 true");
-    JsonNode sum = result("ring_sum");
-    assertThat(sum.get("criterion").asText()).isEqualTo("branch");
-    assertThat(sum.get("strategy").asText()).isEqualTo("bounded");
-    assertThat(sum.has("precondition")).isFalse();
-    assertThat(infeasible(sum)).containsExactly("!weights true");
+    JsonNode both = result("ring_put");
+    assertThat(both.get("criterion").asText().split(","))
+        .containsExactlyInAnyOrder("mcdc", "branch");
+    assertThat(infeasible(both))
+        .containsOnly(
+            "ring.count > 8 true", "ring.head > 7 true", "value > 100 true", "!weights true");
+    assertThat(itemsOf(both, "ring_put").toString()).contains("ring_ok");
+    assertThat(itemsOf(both, "ring_sum").toString())
+        .contains("ring_sum/bounded-")
+        .doesNotContain("ring_ok");
   }
 
   @Test
@@ -126,8 +126,8 @@ class ConfigurationTest extends CommandLineFixture {
     assertThat(result("f").toString())
         .contains("range of x: 0..3 (fixed by the user)", "range of limit: 1..2")
         .doesNotContain("0..9");
-    assertThat(result("g").has("precondition")).isFalse();
-    assertThat(result("g").get("criterion").asText()).isEqualTo("branch");
+    assertThat(itemsOf(result("f"), "f").toString()).contains("positive");
+    assertThat(itemsOf(result("g"), "g").toString()).doesNotContain("positive");
 
     assertThat(generateWith("--function=f", "--criterion=mcdc", "--range=x=0..5", "--", "-DLOW=7"))
         .as(errors.toString())

@@ -30,6 +30,7 @@ class OptionLanguagesTest extends CommandLineFixture {
       """;
 
   private int generateCpp(String options) throws IOException {
+    deleteResults();
     List<String> line =
         new ArrayList<>(List.of("generate", "--framework=plain", "--strengthen=off"));
     line.add(Files.writeString(folder.resolve("unit.cpp"), CPP).toString());

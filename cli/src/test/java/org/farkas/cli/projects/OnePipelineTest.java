@@ -35,8 +35,7 @@ class OnePipelineTest extends ProjectFixture {
         .isEqualTo(1);
     assertThat(errors.toString()).contains("--callees real finds no other file");
     assertThat(out.toString()).contains("not met");
-    assertThat(output().resolve("ratio/result.json")).exists();
-    assertThat(output().resolve("project.json")).doesNotExist();
+    assertThat(itemsOf(result(output(), "ratio"), "ratio")).isNotEmpty();
   }
 
   @Test
@@ -96,7 +95,7 @@ class OnePipelineTest extends ProjectFixture {
     assertThat(run("--function=over", "--callees=real", "--total-budget=20s")).as(said()).isZero();
 
     assertThat(errors.toString()).containsPattern("using over in \\S*src/over.c");
-    assertThat(output().resolve("over/tests/test_over.c"))
+    assertThat(output().resolve("tests/test_over.c"))
         .content()
         .contains("limit.c", "-DMORE=2")
         .doesNotContain("int limit(void)");
@@ -181,7 +180,7 @@ class OnePipelineTest extends ProjectFixture {
     Path again = folder.resolve("again");
     assertThat(farkas("generate", source + "", "--all", "--seeds=" + output(), "--out=" + again))
         .isZero();
-    assertThat(again.resolve("sign/tests/test_sign.c")).content().containsPattern("77[78]");
+    assertThat(again.resolve("tests/test_a.c")).content().containsPattern("77[78]");
   }
 
   @Test

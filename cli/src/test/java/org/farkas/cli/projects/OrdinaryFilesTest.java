@@ -49,7 +49,7 @@ class OrdinaryFilesTest extends CommandLineFixture {
     assertThat(notCovered(result("note"))).containsExactly("amount < -1 true infeasible");
     assertThat(suite("note")).contains("clang takes the same flags as gcc");
     assertThat(farkas("certify", results().toString())).as(said()).isZero();
-    assertThat(farkas("replay", results().resolve("note").toString())).as(said()).isZero();
+    assertThat(farkas("replay", results().toString())).as(said()).isZero();
   }
 
   @Test

@@ -68,7 +68,8 @@ class OtherFilesTest extends CommandLineFixture {
     Files.writeString(folder.resolve(name), text);
   }
 
-  private int generateStep(String... others) {
+  private int generateStep(String... others) throws IOException {
+    deleteResults();
     List<String> arguments = new ArrayList<>(List.of("generate", path("app.c")));
     for (String other : others) {
       arguments.addAll(List.of("--with", path(other)));
@@ -93,7 +94,7 @@ class OtherFilesTest extends CommandLineFixture {
     assertThat(programs).containsExactly("compared", "finding");
     JsonNode finding = result.get("findings").get(0);
     assertThat(finding.toString()).contains("overflow", "other.c");
-    assertThat(farkas("replay", path("out/step"))).as(errors.toString()).isZero();
+    assertThat(farkas("replay", path("out"))).as(errors.toString()).isZero();
   }
 
   @Test
@@ -232,7 +233,7 @@ class OtherFilesTest extends CommandLineFixture {
   }
 
   @Test
-  void mistakesAreNamed() {
+  void mistakesAreNamed() throws IOException {
     assertThat(generateStep("nowhere.c")).isEqualTo(2);
     assertThat(errors.toString()).contains("there is no file", "nowhere.c");
     assertThat(generateStep("mod.c", "mod.c")).isEqualTo(2);
@@ -257,7 +258,7 @@ class OtherFilesTest extends CommandLineFixture {
             "3s",
             "--out",
             path("out")));
-    assertThat(Files.readString(folder.resolve("out/step/tests/test_step.c")))
+    assertThat(Files.readString(folder.resolve("out/tests/test_app.c")))
         .contains("TEST_SOURCE_FILE(\"mod.c\")")
         .doesNotContain("TEST_SOURCE_FILE(\"main.c\")");
   }

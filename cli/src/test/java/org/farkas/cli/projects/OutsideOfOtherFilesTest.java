@@ -2,6 +2,7 @@ package org.farkas.cli.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,15 +88,10 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
         .as(errors.toString())
         .isZero();
     assertThat(units()).hasSameSizeAs(FUNCTIONS);
-    for (String unit : units()) {
-      assertThat(notCovered(result(unit))).as(unit).isEmpty();
-      assertThat(result(unit).get("tests").findValuesAsText("program"))
-          .as(unit)
-          .containsOnly("compared");
-    }
-    assertThat(farkas("replay", results().resolve("by_layout").toString()))
-        .as(errors.toString())
-        .isZero();
+    JsonNode result = result("by_layout");
+    assertThat(notCoveredByFunction(result)).isEmpty();
+    assertThat(result.get("tests").findValuesAsText("program")).containsOnly("compared");
+    assertThat(farkas("replay", results().toString())).as(errors.toString()).isZero();
   }
 
   @Test
@@ -137,7 +133,7 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
     generate(
         "int limit(void); int f(void) { return limit() == 7 ? 1 : 2; }", "--all", "--with", other);
     assertThat(notCovered(result("f"))).containsExactly("limit() == 7 true infeasible");
-    assertThat(farkas("certify", results().resolve("f").toString())).as(said()).isZero();
+    assertThat(farkas("certify", results().toString())).as(said()).isZero();
   }
 
   @Test
@@ -154,7 +150,7 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
                 other))
         .as(errors.toString())
         .isZero();
-    assertThat(Files.readString(results().resolve("f/tests/findings_f.c")))
+    assertThat(Files.readString(results().resolve("tests/findings_unit.c")))
         .doesNotContain("wait.c");
   }
 

@@ -33,6 +33,11 @@ class ReportCommandTest extends CommandLineFixture {
     return out.toString().replaceAll("\\s+", " ");
   }
 
+  private int generateAgain(String text, String function) throws IOException {
+    return farkas(
+        "generate", source(text).toString(), "--function", function, "--out=" + results());
+  }
+
   private String index() throws IOException {
     return Files.readString(results().resolve("report/index.html"));
   }
@@ -56,9 +61,9 @@ class ReportCommandTest extends CommandLineFixture {
     }
     assertThat(farkas("report", results().toString(), "--format", "lcov")).isZero();
     assertThat(index()).contains("certify: refused").doesNotContain("confirmed");
-    assertThat(results().resolve("report/result.json")).as("the function named report").exists();
+    assertThat(functionFolder("report")).as("the function named report").isNotEmptyDirectory();
 
-    assertThat(generate(SOURCE, "--function", "any")).as(said()).isZero();
+    assertThat(generateAgain(SOURCE, "any")).as(said()).isZero();
     assertThat(explain("unit.c:3"))
         .contains("covered `x < 0` true", "(any)", "(report)")
         .doesNotContain("infeasible");
@@ -80,7 +85,7 @@ class ReportCommandTest extends CommandLineFixture {
     assertThat(explain("unit.c:3", "--source-root", moved.toString()))
         .contains("return x < 0 ? -1");
 
-    assertThat(generate("\n" + SOURCE, "--function", "any")).as(said()).isZero();
+    assertThat(generateAgain("\n" + SOURCE, "any")).as(said()).isZero();
     assertThat(index()).contains("4 of 4 required", "The result of report is left out");
   }
 

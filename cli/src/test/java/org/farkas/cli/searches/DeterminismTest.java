@@ -43,7 +43,7 @@ class DeterminismTest extends CommandLineFixture {
     ObjectNode result = (ObjectNode) result(results, "sum");
     ObjectNode effort = (ObjectNode) result.get("effort");
     effort.remove(List.of("wallMillis", "solverMillis", "peakMemoryBytes"));
-    return new Outcome(Files.readString(results.resolve("sum/tests/test_sum.c")), result);
+    return new Outcome(Files.readString(results.resolve("tests/test_unit.c")), result);
   }
 
   @Test

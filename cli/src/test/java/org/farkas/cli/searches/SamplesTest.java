@@ -50,13 +50,14 @@ class SamplesTest extends ProjectFixture {
     return "lorem ipsum dolor ".repeat(600) + KEY + " sit magna\n".repeat(1_000);
   }
 
-  private void assertShrunk(Path suite) throws IOException {
-    String characters = Files.readString(suite).replaceAll("[',\\s]", "");
+  private static void assertShrunk(String tests) {
+    String characters = tests.replaceAll("[',\\s]", "");
     assertThat(characters).contains(KEY).doesNotContain("lorem", "magna");
   }
 
-  private Path suiteOf(String function) {
-    return output().resolve("%s/tests/test_%1$s.c".formatted(function));
+  @Override
+  protected Path results() {
+    return output();
   }
 
   @Test
@@ -64,8 +65,8 @@ class SamplesTest extends ProjectFixture {
     Path source = file("a.c", SCANNER + BUFFER);
     Files.write(file("samples/binary", ""), new byte[] {0, -1, 0, 10});
     assertThat(run(source, "--function=buffer", samples(large()))).as(said()).isZero();
-    assertShrunk(suiteOf("buffer"));
-    assertThat(suiteOf("buffer")).content().containsPattern("buffer\\(data, 1[89]\\D");
+    assertShrunk(testsOf("buffer"));
+    assertThat(testsOf("buffer")).containsPattern("buffer\\(data, 1[89]\\D");
   }
 
   @Test
@@ -102,7 +103,7 @@ class SamplesTest extends ProjectFixture {
     for (String each :
         List.of(
             "string", "range", "member", "array", "copy", "guarded", "stream", "input", "named")) {
-      assertShrunk(suiteOf(each));
+      assertShrunk(testsOf(each));
     }
     assertThat(farkas("replay", output().toString())).as(said()).isZero();
   }
@@ -126,7 +127,7 @@ class SamplesTest extends ProjectFixture {
     assertThat(run(source, "--function=sum", "--budget=300ms", samples(sample)))
         .as(said())
         .isLessThan(2);
-    assertThat(suiteOf("sum")).content().doesNotContain("lorem");
+    assertThat(suite("sum")).doesNotContain("lorem");
   }
 
   @Test
@@ -151,7 +152,7 @@ class SamplesTest extends ProjectFixture {
     assertThat(run("--existing", "--run=cc a.c tests/main.c -o t && ./t", samples(large())))
         .as(said())
         .isZero();
-    assertShrunk(output().resolve("tests/test_a.c"));
+    assertShrunk(text("farkas-out/tests/test_a.c"));
     assertThat(project().at("/files/0/tests").asInt()).isEqualTo(1);
   }
 
@@ -175,10 +176,10 @@ class SamplesTest extends ProjectFixture {
     assertThat(run(source, "--function=lexer_next", "--function=reader_get", samples(large())))
         .as(said())
         .isZero();
-    assertShrunk(suiteOf("lexer_next"));
-    assertThat(suiteOf("lexer_next")).content().doesNotContain(".text =");
-    assertShrunk(suiteOf("reader_get"));
-    assertThat(suiteOf("reader_get")).content().doesNotContain(".held =");
+    assertShrunk(testsOf("lexer_next"));
+    assertThat(testsOf("lexer_next")).doesNotContain(".text =");
+    assertShrunk(testsOf("reader_get"));
+    assertThat(testsOf("reader_get")).doesNotContain(".held =");
   }
 
   @Test
@@ -201,8 +202,10 @@ class SamplesTest extends ProjectFixture {
         "--budget=2s",
         "--framework=plain",
         samples(large()));
-    assertShrunk(output().resolve("text/tests/test_text.cpp"));
-    assertShrunk(output().resolve("view/tests/test_view.cpp"));
+    String suite = text("farkas-out/tests/test_a.cpp");
+    int view = suite.indexOf("void test_view");
+    assertShrunk(suite.substring(0, view));
+    assertShrunk(suite.substring(view));
   }
 
   @Test
@@ -218,7 +221,7 @@ class SamplesTest extends ProjectFixture {
     assertThat(searched()).isEmpty();
     samples(large());
     assertThat(run()).as(said()).isZero();
-    assertShrunk(output().resolve("tests/test_a.c"));
+    assertShrunk(text("farkas-out/tests/test_a.c"));
   }
 
   @Test

@@ -107,9 +107,10 @@ class SearchObstaclesTest extends CommandLineFixture {
         "--strengthen",
         "off");
 
-    assertThat(result("passed").get("findings")).as(said()).isEmpty();
-    assertThat(result("plain").get("findings")).isEmpty();
-    assertThat(result("aligned").get("findings")).isNotEmpty();
+    assertThat(result("aligned").get("findings"))
+        .as(said())
+        .extracting(it -> it.get("line").asInt())
+        .containsOnly(6);
   }
 
   @Test
@@ -126,15 +127,15 @@ class SearchObstaclesTest extends CommandLineFixture {
         "--all", "--strengthen", "off");
 
     assertThat(notCovered(result("lookup"))).as(said()).isEmpty();
-    assertThat(results().resolve("lookup/tests/inputs.json")).content().contains("\"sparse\"");
+    assertThat(functionFolder("lookup").resolve("tests/inputs.json"))
+        .content()
+        .contains("\"sparse\"");
     assertThat(suite("lookup")).hasSizeLessThan(30_000);
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
   }
 
   private List<String> open(String function) throws IOException {
-    return result(function)
-        .get("items")
-        .valueStream()
+    return itemsOf(result(function), function).stream()
         .filter(item -> item.get("verdict").asText().equals("open"))
         .map(SearchObstaclesTest::explanation)
         .distinct()

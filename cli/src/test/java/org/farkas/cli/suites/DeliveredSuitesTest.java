@@ -51,7 +51,7 @@ class DeliveredSuitesTest extends CommandLineFixture {
             "--budget=4s",
             "--out=" + results());
     assertThat(code).as(said()).isZero();
-    return results().resolve(function);
+    return functionFolder(function).getParent();
   }
 
   private SuiteCheck check(Path unit) throws IOException {
@@ -93,7 +93,7 @@ class DeliveredSuitesTest extends CommandLineFixture {
             entry -> assertThat(entry).contains("`broken`: no delivered test"),
             label -> assertThat(label).contains("`case 9`: no delivered test"));
 
-    replace(unit.resolve("tests/test_unit.c"), "\\.writes_slot = 1", ".writes_slot = 0");
+    replace(results().resolve("tests/test_unit.c"), "\\.writes_slot = 1", ".writes_slot = 0");
     assertThat(SanitizedRun.failureOf(unit, folder)).get().asString().contains("out of bounds");
   }
 

@@ -36,27 +36,30 @@ class FrameworkCommandTest extends CommandLineFixture {
     return generate(source, options.toArray(String[]::new));
   }
 
-  private List<String> tests(String unit) throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve("out").resolve(unit).resolve("tests"))) {
-      return files.map(file -> file.getFileName().toString()).sorted().toList();
+  private List<String> tests() throws IOException {
+    try (Stream<Path> files = Files.list(results().resolve("tests"))) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.endsWith(".c"))
+          .sorted()
+          .toList();
     }
   }
 
   private String text(String file) throws IOException {
-    return Files.readString(folder.resolve("out/half/tests").resolve(file));
+    return Files.readString(results().resolve("tests").resolve(file));
   }
 
   @Test
   void aSuiteForAFrameworkSaysWhatEachTestIsThereForAndFindingsStayPlain() throws IOException {
     assertThat(generateFor("check", UNIT)).isZero();
 
-    assertThat(tests("half"))
-        .containsExactly("farkas_confine.c", "findings_half.c", "inputs.json", "test_half.c");
-    assertThat(text("test_half.c"))
+    assertThat(tests()).containsExactly("farkas_confine.c", "findings_unit.c", "test_unit.c");
+    assertThat(text("test_unit.c"))
         .contains("#include <check.h>")
         .contains("tcase_add_exit_test(")
         .containsPattern("First test to cover:\\R \\*     .*unit.c:4:7: x < 0 is true");
-    assertThat(text("findings_half.c")).doesNotContain("check.h");
+    assertThat(text("findings_unit.c")).doesNotContain("check.h");
   }
 
   @Test
@@ -69,9 +72,8 @@ class FrameworkCommandTest extends CommandLineFixture {
     assertThat(generateFor("unity", UNIT)).isZero();
 
     assertThat(said()).containsOnlyOnce("Unity is not installed");
-    assertThat(tests("half"))
-        .containsExactly(
-            "farkas_confine.c", "findings_half.c", "inputs.json", "run_test_half.c", "test_half.c");
+    assertThat(tests())
+        .containsExactly("farkas_confine.c", "findings_unit.c", "run_test_unit.c", "test_unit.c");
   }
 
   @Test
@@ -79,7 +81,7 @@ class FrameworkCommandTest extends CommandLineFixture {
     assertThat(generateFor("unity", UNIT, "--", "-I", UNITY)).isZero();
 
     assertThat(said()).doesNotContain("not checked");
-    assertThat(tests("half")).contains("test_half.c");
+    assertThat(tests()).contains("test_unit.c");
   }
 
   @Test
@@ -93,9 +95,9 @@ class FrameworkCommandTest extends CommandLineFixture {
         .contains("suite-refused-by-framework")
         .contains("UnityFail")
         .contains("try --framework plain");
-    assertThat(tests("half")).containsExactly("farkas_confine.c", "findings_half.c", "inputs.json");
-    String result = Files.readString(folder.resolve("out/half/result.json"));
-    assertThat(result).contains("no test program was written: test_half.c was not written");
+    assertThat(tests()).containsExactly("farkas_confine.c", "findings_unit.c");
+    String result = result("half").toString();
+    assertThat(result).contains("no test program was written: test_unit.c was not written");
     assertThat(result.substring(result.indexOf("\"findings\""))).doesNotContain("was not written");
   }
 

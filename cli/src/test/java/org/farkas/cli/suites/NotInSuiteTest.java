@@ -65,7 +65,7 @@ class NotInSuiteTest extends CommandLineFixture {
     assertThat(result.get("tests").findValuesAsText("program")).containsOnly("compared");
     assertThat(said()).contains("3 of 3 targets covered by 2 tests", "100.0 % of all targets");
     assertThat(suite("f")).contains("x > 0 is true").doesNotContain("f(1)");
-    assertThat(farkas("replay", results().resolve("f").toString())).as(said()).isZero();
+    assertThat(farkas("replay", results().toString())).as(said()).isZero();
     assertThat(said()).contains("3 of 3 targets covered");
   }
 
@@ -94,7 +94,7 @@ class NotInSuiteTest extends CommandLineFixture {
             "in the suite: 66.6 % of all targets, 66.6 % of the feasible ones",
             "conditions: 1 of 2, function entries: 1 of 1",
             "Covered, but not in the suite (1 target)",
-            "reached by fault_01_fails_for_")
+            "reached by fault_f_fails_for_")
         .doesNotContain("100.0 %");
   }
 

@@ -109,7 +109,7 @@ class ReducedSuitesTest extends ProjectFixture {
     assertThat(generate(text, "--function", "f", "--budget", "1s")).as(said()).isZero();
 
     assertThat(suite("f")).contains("x == 5 is false");
-    assertThat(Files.readString(results().resolve("f/tests/findings_f.c")))
+    assertThat(Files.readString(results().resolve("tests/findings_unit.c")))
         .contains("unit.c:4")
         .doesNotContain("unit.c:3");
     assertThat(words()).contains("it needs the stub for probe");

@@ -93,7 +93,7 @@ class RefusedSuitesTest extends CommandLineFixture {
             "f");
     assertThat(code).as(said()).isIn(0, UNSUPPORTED);
     if (code == 0) {
-      assertThat(suite("f")).contains("test_f.c -latomic -lm");
+      assertThat(suite("f")).contains("test_unit.c -latomic -lm");
     } else {
       assertThat(errors.toString()).contains("need libatomic", "[source-not-compilable]");
     }

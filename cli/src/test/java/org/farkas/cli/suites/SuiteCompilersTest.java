@@ -100,7 +100,7 @@ class SuiteCompilersTest extends CommandLineFixture {
   @Test
   void sourcesThatBothTakeAreForBoth() throws IOException {
     assertThat(notCoveredIn("int a$b(int $x) { if ($x > 3) return 1; return 0; }\n")).isEmpty();
-    assertThat(suite("a$b")).contains("    gcc -O0 ", "-o 'test_a$b' 'test_a$b'.c -lm");
+    assertThat(suite("a$b")).contains("    gcc -O0 ", "-o test_unit test_unit.c -lm", "a$b(");
   }
 
   /** What gcc finds out late: what may lie in one section, and what its assembler does not know. */
