@@ -191,6 +191,7 @@ class OneOwnerTest {
             "BuildWorkspace",
             "CLibrary",
             "FolderCopy",
+            "FunctionFolders",
             "PathsFile",
             "ProgramExport",
             "Shipment",

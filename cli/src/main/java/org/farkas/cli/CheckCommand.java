@@ -139,7 +139,11 @@ final class CheckCommand extends Subcommand {
    */
   static ExitStatus restore(Session session, Path folder, boolean current) {
     return CommittedFolder.around(folder)
-        .filter(it -> it.lacksResults() || (current && it.hasOutdatedResults()))
+        .filter(
+            it ->
+                it.lacksResults()
+                    || it.lacksResultsOfAFile()
+                    || (current && it.hasOutdatedResults()))
         .map(
             committed -> {
               session
@@ -167,20 +171,17 @@ final class CheckCommand extends Subcommand {
   private static ExitStatus check(
       Session session, Path out, Optional<String> path, Settings given, boolean asked) {
     List<String> paths = path.map(List::of).orElseGet(() -> new CommittedFolder(out).paths(given));
+    // New proofs are checked as they are found; cached ones must be checked again.
+    boolean cached = asked && !new CommittedFolder(out).lacksResults();
     ExitStatus status = ExitStatus.DECIDED;
     for (String each : paths) {
-      status = status.and(checkPath(session, out, each, given, asked));
+      status = status.and(checkPath(session, out, each, given));
     }
-    return status;
+    return cached && status == ExitStatus.DECIDED ? CertifyCommand.ofProject(session, out) : status;
   }
 
-  /**
-   * Checks the suites of one path.
-   *
-   * @param asked whether the user has typed {@code check}, which also checks the cached proofs
-   */
-  static ExitStatus checkPath(
-      Session session, Path out, String path, Settings given, boolean asked) {
+  /** Checks the suites of one path, but not the cached proofs. */
+  static ExitStatus checkPath(Session session, Path out, String path, Settings given) {
     CommittedFolder folder = new CommittedFolder(out);
     FileArguments file = new FileArguments();
     file.file = path;
@@ -197,15 +198,7 @@ final class CheckCommand extends Subcommand {
       stored.get().requireUsable(configuration.settings(), file.path());
       stored.get().announce(given, configuration, flags, session.console()::note);
     }
-    // New proofs are checked as they are found; cached ones must be checked again.
-    boolean cached = asked && !folder.lacksResults();
     return folder.preserving(
-        () -> {
-          ExitStatus status =
-              new GenerateCommand.Line(file, all).run(session.withDefaultFlags(flags));
-          return cached && status == ExitStatus.DECIDED
-              ? CertifyCommand.ofProject(session, out)
-              : status;
-        });
+        () -> new GenerateCommand.Line(file, all).run(session.withDefaultFlags(flags)));
   }
 }

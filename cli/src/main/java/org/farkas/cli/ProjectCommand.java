@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.app.committed.CommittedFolder;
+import org.farkas.app.committed.RecordFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.project.CProject;
@@ -142,7 +143,8 @@ record ProjectCommand(Session session, CRunOptions options) {
     String tests = Shell.word(project.out().resolve(ProjectLayout.TESTS).toString());
     boolean anySuite =
         outcome.report().modules().stream().anyMatch(it -> !it.suite().isEmpty())
-            || outcome.report().libraries().stream().anyMatch(it -> !it.passed().isEmpty());
+            || outcome.report().libraries().stream().anyMatch(it -> !it.passed().isEmpty())
+            || !RecordFile.ofExtraSuites(project.out()).isEmpty();
     console.print(
         "\n%sAll results: %s\n"
             .formatted(

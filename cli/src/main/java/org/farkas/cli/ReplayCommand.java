@@ -60,8 +60,7 @@ final class ReplayCommand extends Subcommand {
                 new Session(quiet, session.engines(), session.budget(), session.clangFlags()),
                 copy.path(),
                 path,
-                settings(scope),
-                /* asked= */ false);
+                settings(scope));
         if (checked == ExitStatus.INTERRUPTED) {
           return checked;
         }

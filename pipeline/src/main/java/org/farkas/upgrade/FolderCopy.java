@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.output.OutputLock;
+import org.farkas.job.output.ResultFolders;
 import org.jspecify.annotations.NullMarked;
 
 /** A temporary copy of an output folder. It lies beside that, so relative paths hold in both. */
@@ -34,11 +36,19 @@ final class FolderCopy implements AutoCloseable {
               + "|\\.farkas-installed\\.java)");
 
   private final Path out;
+  private final String subfolder;
   private final ScratchFolder scratch;
 
-  FolderCopy(Path out) {
+  /**
+   * Makes the copy.
+   *
+   * @param asSubfolder whether the copy stands for the folder above, and holds only this one
+   */
+  FolderCopy(Path out, boolean asSubfolder) {
+    Path real = ProjectFiles.real(out);
     this.out = out;
-    this.scratch = ScratchFolder.createIn(ProjectFiles.real(out).resolveSibling(""));
+    this.subfolder = asSubfolder ? String.valueOf(real.getFileName()) : "";
+    this.scratch = ScratchFolder.createIn(real.resolve(asSubfolder ? "../.." : "..").normalize());
     try {
       OutputLock.holding(out, this::fill);
     } catch (RuntimeException e) {
@@ -61,7 +71,8 @@ final class FolderCopy implements AutoCloseable {
   }
 
   private void copy(Path file) {
-    Path copy = path().resolve(out.relativize(file));
+    String name = out.relativize(file).toString();
+    Path copy = path().resolve(REPORTS.matcher(name).matches() ? "" : subfolder).resolve(name);
     try {
       if (Files.isRegularFile(file) && Files.notExists(copy)) {
         Files.createDirectories(copy.resolveSibling(""));
@@ -77,10 +88,13 @@ final class FolderCopy implements AutoCloseable {
     Map<String, String> before = results(path());
     T result = command.get();
     Map<String, String> after = results(path());
-    return after.equals(before) ? result : OutputLock.holding(out, () -> replace(after, result));
+    return after.equals(before)
+        ? result
+        : OutputLock.holding(out, () -> replace(before.keySet(), after, result));
   }
 
-  private <T> T replace(Map<String, String> results, T result) {
+  /** What only the conversion has removed stays, because the original may still need it. */
+  private <T> T replace(Set<String> converted, Map<String, String> results, T result) {
     new UnrecordedFiles(out.resolve(REPORT)).record();
     Map<String, String> old = results(out);
     results.forEach(
@@ -91,6 +105,7 @@ final class FolderCopy implements AutoCloseable {
         });
     old.keySet().stream()
         .filter(name -> !results.containsKey(name))
+        .filter(name -> converted.contains(name) || name.startsWith(ResultFolders.MODULES + "/"))
         .forEach(name -> owner(name).delete(inOwner(name)));
     return result;
   }

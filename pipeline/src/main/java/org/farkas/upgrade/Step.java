@@ -17,6 +17,17 @@ public interface Step {
   /** Whether the folder holds something that this step converts. It changes no file. */
   boolean isNeeded(Path out);
 
+  /**
+   * Whether this step converts a folder as a part of the output folder above it. A command that
+   * names such a folder gets an output folder that holds nothing else.
+   */
+  default boolean convertsAsSubfolder(Path folder) {
+    return false;
+  }
+
+  /** Refuses a folder that this step cannot convert. It is called before any step has written. */
+  default void requireConvertible(Path out) {}
+
   /** Converts the folder after all earlier steps. It writes no file outside the folder. */
   void convert(OldFolder folder);
 }

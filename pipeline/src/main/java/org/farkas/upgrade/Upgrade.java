@@ -75,11 +75,12 @@ public final class Upgrade {
    * @param command gets the path to use
    */
   public <T> T reading(Path path, BiConsumer<Path, Path> copied, Function<Path, T> command) {
-    Path out = outputFolder(path);
-    if (!isOld(out)) {
+    boolean isSubfolder = steps.stream().anyMatch(it -> it.convertsAsSubfolder(path));
+    Path out = isSubfolder ? path : outputFolder(path);
+    if (!isSubfolder && !isOld(out)) {
       return command.apply(path);
     }
-    try (FolderCopy copy = new FolderCopy(out)) {
+    try (FolderCopy copy = new FolderCopy(out, isSubfolder)) {
       copied.accept(copy.path(), out);
       convert(new OldFolder(copy.path(), true, user, budget));
       Path part = copy.path().resolve(ProjectFiles.real(out).relativize(ProjectFiles.real(path)));
@@ -106,6 +107,7 @@ public final class Upgrade {
   }
 
   private OldFolder convert(OldFolder folder) {
+    steps.forEach(it -> it.requireConvertible(folder.out()));
     CommittedFolder committed = new CommittedFolder(folder.out());
     String recordsBefore = committed.recordsHash();
     new UnrecordedFiles(folder.out().resolve(FolderCopy.REPORT)).record();

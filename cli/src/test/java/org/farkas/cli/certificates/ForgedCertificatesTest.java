@@ -3,6 +3,7 @@ package org.farkas.cli.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.farkas.cli.compatibility.CompatibilityFixture;
 import org.farkas.cli.fixtures.CertifyFixture;
@@ -31,6 +32,8 @@ class ForgedCertificatesTest extends CompatibilityFixture {
   })
   void aClaimAboutTheOppositeOutcomeIsNotConfirmed(String unit, String kind) throws IOException {
     Path output = results().resolve(unit);
+    // With its tests, the folder would be converted, and its proofs would be made again.
+    Files.delete(output.resolve("tests/inputs.json"));
     Path certificate = output.resolve("certificates/" + kind + "-1.json");
     CertifyFixture.forge(
         certificate, root -> root.withObject("basis").put("folder", folder.toString()));

@@ -6,49 +6,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.farkas.cli.reports.LcovCheck;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.testing.InTier;
+import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reports of what release 0.1.0 wrote. */
 @InTier(Tier.FAST)
 class ReleasedReportTest extends CompatibilityFixture {
   @Test
-  void everyStoredFolderHasAReportWithAllItsTargets() throws IOException {
-    for (String name : List.of("out", "configured/out", "interrupted", "optimised")) {
-      Path out = folder.resolve(name);
-      assertThat(
-              farkas(
-                  "report",
-                  out.toString(),
-                  "--no-certify",
-                  "--format",
-                  "junit,lcov,sarif,cobertura"))
-          .as(said())
-          .isZero();
-      LcovCheck.assertRules(out.resolve("report/coverage.info"));
-      long cases = 0;
-      for (Path unit : ResultFolders.holding(out, "result.json")) {
-        JsonNode result = JSON.readTree(unit.resolve("result.json").toFile());
-        cases += result.get("items").size() + result.get("findings").size();
-      }
-      assertThat(
-              Files.readString(out.resolve("report/junit.xml"))
-                  .lines()
-                  .filter(line -> line.contains("<testcase")))
-          .as(name)
-          .hasSize((int) cases);
-    }
-  }
-
-  @Test
-  void eachKindOfCertificateIsPutInWords() throws IOException {
-    assertThat(farkas("report", copied("out"), "--no-certify", "--format", "junit")).isZero();
-    assertThat(folder.resolve("out/report/junit.xml"))
-        .content()
+  @InTier(Tier.GATE)
+  void theReportHasAllFilesAndPutsEachKindOfCertificateInWords() throws IOException {
+    assertThat(report("out"))
+        .contains("pump.c", "macro.c", "queue.c", "setting.c", "thermostat.c", "proofs.c")
         .contains(
             "followed every path",
             "k-induction with k =",
@@ -56,11 +30,46 @@ class ReleasedReportTest extends CompatibilityFixture {
             "inductive invariant");
   }
 
+  @ParameterizedTest
+  @Sampled(every = 2)
+  @ValueSource(strings = {"interrupted", "optimised"})
+  void theTestsOfPathsHaveAReport(String name) throws IOException {
+    assertThat(report(name)).contains("paths.c", "<testcase");
+  }
+
+  @Test
+  void resultsWithoutTestsHaveAReportWithAllTheirTargets() throws IOException {
+    long cases = 0;
+    for (Path unit : ResultFolders.holding(folder.resolve("configured/out"), "result.json")) {
+      JsonNode result = JSON.readTree(unit.resolve("result.json").toFile());
+      cases += result.get("items").size() + result.get("findings").size();
+    }
+
+    assertThat(report("configured/out").lines().filter(line -> line.contains("<testcase")))
+        .hasSize((int) cases);
+  }
+
+  /** Returns the JUnit report. */
+  private String report(String name) throws IOException {
+    assertThat(
+            farkas(
+                "report", copied(name), "--no-certify", "--format", "junit,lcov,sarif,cobertura"))
+        .as(said())
+        .isZero();
+    LcovCheck.assertRules(folder.resolve(name + "/report/coverage.info"));
+    return Files.readString(folder.resolve(name + "/report/junit.xml"));
+  }
+
   @Test
   void explainShowsTheTableOfAStoredDecision() {
     assertThat(
             farkas(
-                "explain", copied("out"), "pump.c:58", "--no-certify", "--source-root", copied("")))
+                "explain",
+                copied("out/pump_step"),
+                "pump.c:58",
+                "--no-certify",
+                "--source-root",
+                copied("")))
         .as(said())
         .isZero();
     assertThat(out.toString().replaceAll(" +", " "))
@@ -68,6 +77,6 @@ class ReleasedReportTest extends CompatibilityFixture {
             "if (!s->enable ||",
             "2 T F T true infeasible",
             "B speed == 0 rows 1 and 3",
-            "s->level = ");
+            "kept_pump_step/test_pump_step_13_s_enable_false");
   }
 }

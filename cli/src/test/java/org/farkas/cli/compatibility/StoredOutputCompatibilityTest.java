@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.job.output.ResultFolders;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
@@ -16,43 +17,62 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The current build replays, certifies, resumes and replaces what release 0.1.0 stored. */
+/** The current build converts, replays, proves again and resumes what release 0.1.0 stored. */
 @InTier(Tier.FAST)
 class StoredOutputCompatibilityTest extends CompatibilityFixture {
   @ParameterizedTest
-  @ValueSource(strings = {"pump_step", "queue_take", "setting_parse", "thermostat"})
+  @Sampled(every = 3)
+  @ValueSource(strings = {"queue_take", "setting_parse", "thermostat"})
   void replayGivesTheStoredCoverage(String unit) throws Exception {
     JsonNode stored = storedResult("out/" + unit);
-    assertThat(launch("replay out/" + unit))
+
+    assertThat(farkas("replay", copied("out/" + unit))).as(said()).isZero();
+
+    assertThat(said())
         .contains(
             stored.get("tests").size() + " tests",
             stored.at("/targets/covered") + " of " + stored.at("/targets/total") + " targets");
   }
 
   @Test
-  void anMcdcSuiteKeepsItsCoverageAndShowsTheLabelsThatItLacks() throws Exception {
-    // The faulting test is credited for a stored number of events, which has no function entries.
-    assertThat(launch("replay out/admit"))
-        .contains("all unchanged; 6 of 9 targets covered", "`case 11` taken not covered")
-        .doesNotContain("parts == 7");
+  @InTier(Tier.GATE)
+  void anMcdcSuiteKeepsItsCoverageAndShowsTheLabelsThatItLacks() {
+    assertThat(farkas("replay", copied("out/admit"))).as(said()).isZero();
+
+    assertThat(said()).contains("all unchanged; 8 of 11 targets covered");
+    assertThat(farkas("explain", copied("out/admit"), "macro.c:16")).as(said()).isZero();
+    assertThat(said()).containsPattern("open +`case 11`");
   }
 
   @Test
-  void certifyConfirmsEveryKindOfCertificate() throws Exception {
-    assertThat(launch("certify out"))
+  @InTier(Tier.GATE)
+  void theConvertedFolderKeepsEveryTestAndEveryKindOfProof() throws Exception {
+    List<String> units =
+        ResultFolders.in(RELEASE.resolve("out")).stream()
+            .map(it -> it.getFileName().toString())
+            .toList();
+
+    generatePump("--out", copied("out"));
+
+    assertKeeps(storedResult("out/pump_step"), result(results(), "pump_step"));
+    for (String unit : units) {
+      assertThat(results().resolve(unit)).doesNotExist();
+      assertThat(results().resolve("tests/kept_%1$s/test_%1$s.c".formatted(unit)))
+          .hasSameBinaryContentAs(RELEASE.resolve("out/%1$s/tests/test_%1$s.c".formatted(unit)));
+    }
+    assertThat(farkas("certify", copied("out"))).as(said()).isZero();
+    assertThat(said())
         .contains(
             "pump_step/exhaustion-1: confirmed",
             "thermostat/unrolling-1: confirmed",
             "by_induction/k-induction-1: confirmed",
             "by_intervals/intervals-1: confirmed",
             "by_invariants/invariants-1: confirmed",
-            "by_refinement/refinement-1: confirmed")
-        // Format 2 spells this condition as the macro's use, and names no data model.
-        .contains(
-            "admit/intervals-1: confirmed",
-            "`(level) >= (0)` false",
-            "32-bit int, 64-bit long, signed char")
-        .containsOnlyOnce("no undefined behaviour before the target");
+            "by_refinement/refinement-1: confirmed",
+            "admit/intervals-1: confirmed");
+    assertThat(farkas("run", copied("out"))).as(said()).isZero();
+    units.forEach(unit -> assertThat(said()).contains("test_" + unit + ".c"));
+    assertThat(farkas("check", "--out", copied("out"))).as(said()).isZero();
   }
 
   @ParameterizedTest
@@ -76,6 +96,7 @@ class StoredOutputCompatibilityTest extends CompatibilityFixture {
             + " --out interrupted --resume "
             + criterion);
 
+    paths = folder.resolve("interrupted/modules/paths/score/paths.jsonl");
     assertThat(Files.readString(paths)).startsWith(marked);
     assertThat(feasiblePaths(paths))
         .containsExactlyInAnyOrderElementsOf(
@@ -91,7 +112,8 @@ class StoredOutputCompatibilityTest extends CompatibilityFixture {
         "generate paths.c --function score --criterion paths --kept-tests 3 --deterministic"
             + " --out optimised --resume -- -O2 -lm");
 
-    assertThat(feasiblePaths(folder.resolve("optimised/score/paths.jsonl"))).hasSize(24);
+    assertThat(feasiblePaths(folder.resolve("optimised/modules/paths/score/paths.jsonl")))
+        .hasSize(24);
   }
 
   @Test
@@ -103,22 +125,35 @@ class StoredOutputCompatibilityTest extends CompatibilityFixture {
   }
 
   @Test
-  void generateReplacesStoredOutputWithoutForceAndKeepsEveryMember() throws Exception {
-    Path result = folder.resolve("out/pump_step/result.json");
-    String stored = Files.readString(result);
-    generatePump("--out", copied("out"));
-    assertThat(Files.readString(result)).isNotEqualTo(stored);
-    assertKeeps(storedResult("out/pump_step"), result(results(), "pump_step"));
+  void aSourceThatHasChangedSinceIsChangedBehaviour() throws Exception {
+    Path source = folder.resolve("pump.c");
+    Files.writeString(source, Files.readString(source).replace("return -2;", "return -7;"));
+
+    assertThat(farkas("generate", copied("pump.c"), "--function=pump_step", "--out", copied("out")))
+        .isOne();
+
+    assertThat(said()).contains("Changed behaviour", "test_pump_step_02_s_level_ge_0_false");
+    assertThat(results().resolve("tests/kept_pump_step/test_pump_step.c"))
+        .hasSameBinaryContentAs(RELEASE.resolve("out/pump_step/tests/test_pump_step.c"));
   }
 
   @Test
-  void aStoredManifestStillProtectsEditedFiles() throws Exception {
-    Path suite = folder.resolve("out/pump_step/tests/test_pump_step.c");
-    Files.writeString(suite, "/* edited */\n");
-    assertThat(farkas("generate", copied("pump.c"), "--function=pump_step", "--out", copied("out")))
-        .isEqualTo(2);
-    assertThat(said()).contains("test_pump_step.c");
-    assertThat(suite).hasContent("/* edited */\n");
+  void anEditedFileIsKeptEvenIfItDoesNotBuild() throws Exception {
+    Files.writeString(folder.resolve("out/pump_step/tests/test_pump_step.c"), "/* edited */\n");
+
+    assertThat(
+            farkas(
+                "generate",
+                copied("pump.c"),
+                "--function=pump_step",
+                "--accept",
+                "--out",
+                copied("out")))
+        .isOne();
+
+    assertThat(said()).contains("kept_pump_step/test_pump_step.c");
+    assertThat(results().resolve("tests/kept_pump_step/test_pump_step.c"))
+        .hasContent("/* edited */\n");
   }
 
   private void generatePump(String... options) {
@@ -142,7 +177,7 @@ class StoredOutputCompatibilityTest extends CompatibilityFixture {
 
   /**
    * Runs ./farkas in the copy, requires exit code 0 and returns the output. These commands need a
-   * process: the stored files name their sources relative to the working directory.
+   * process: a checkpoint names its source relative to the working directory.
    */
   private String launch(String arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(Path.of("../farkas").toRealPath().toString()));

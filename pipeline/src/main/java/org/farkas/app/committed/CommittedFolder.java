@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.ContentHash;
@@ -187,10 +189,28 @@ public record CommittedFolder(Path out) {
             .toList();
   }
 
+  /**
+   * The folders of the modules that have a stored command of their own. Their results count,
+   * although {@code project.json} lists only the files of the last run.
+   */
+  public List<Path> modulesOfSingleFiles() {
+    Set<Path> files =
+        stored().stream()
+            .flatMap(it -> it.commands().stream())
+            .map(it -> ProjectFiles.real(out).resolve(it.path()).normalize())
+            .collect(Collectors.toSet());
+    return files.size() < 2
+        ? List.of()
+        : RecordFile.sources(out).entrySet().stream()
+            .filter(it -> files.contains(it.getValue()))
+            .map(it -> out.resolve(ResultFolders.MODULES).resolve(it.getKey()))
+            .toList();
+  }
+
   private Stream<Path> records() {
     return ResultFolders.in(out).stream()
         .flatMap(it -> ProjectFiles.entries(it).stream())
-        .filter(it -> it.toString().endsWith(RecordFile.ENDING) && !it.endsWith("paths.jsonl"));
+        .filter(it -> it.toString().endsWith(RecordFile.ENDING));
   }
 
   /** A hash of its committed records. */
@@ -207,6 +227,12 @@ public record CommittedFolder(Path out) {
   public boolean lacksResults() {
     return records().findAny().isPresent()
         && ResultFolders.holding(out, ResultJson.FILE_NAME).isEmpty();
+  }
+
+  /** Whether one of several single files has no results, because only the others were run. */
+  public boolean lacksResultsOfAFile() {
+    return modulesOfSingleFiles().stream()
+        .anyMatch(it -> !Files.exists(it.resolve(ResultJson.FILE_NAME)));
   }
 
   /** Whether other suites were checked out since the results were made. */

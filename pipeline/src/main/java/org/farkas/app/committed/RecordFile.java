@@ -38,6 +38,9 @@ public final class RecordFile {
   public static final String FOLDER = "scenarios";
   public static final String ENDING = ".jsonl";
 
+  /** The record of an extra suite lies with its tests, in a subfolder of {@code tests}. */
+  public static final String OF_EXTRA_SUITE = "suite" + ENDING;
+
   private static final int FORMAT = 1;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -61,6 +64,30 @@ public final class RecordFile {
       }
     }
     return all;
+  }
+
+  /** By the name of each C or C++ module, the absolute path of its source file. */
+  public static SortedMap<String, Path> sources(Path out) {
+    SortedMap<String, Path> sources = new TreeMap<>();
+    in(out)
+        .forEach(
+            (name, record) -> {
+              JsonNode header = record.header();
+              if (header.has("root") && header.has("file")) {
+                Path root = ProjectFiles.real(out).resolve(header.path("root").asText());
+                sources.put(name, root.resolve(header.path("file").asText()).normalize());
+              }
+            });
+    return sources;
+  }
+
+  /** The record files of the extra suites in an output folder. */
+  public static List<Path> ofExtraSuites(Path out) {
+    return ProjectFiles.subfolders(out.resolve("tests")).stream()
+        .filter(it -> !String.valueOf(it.getFileName()).startsWith("."))
+        .map(it -> it.resolve(OF_EXTRA_SUITE))
+        .filter(Files::isRegularFile)
+        .toList();
   }
 
   /**

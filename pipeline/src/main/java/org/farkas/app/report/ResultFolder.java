@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.app.committed.CommittedFolder;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -22,7 +23,7 @@ import org.farkas.report.json.ProjectJson;
 import org.farkas.report.json.ResultJson;
 import org.jspecify.annotations.NullMarked;
 
-/** An output folder: that of a project, of several functions or classes, or of one. */
+/** An output folder: that of a project, or of one of its modules or classes. */
 @NullMarked
 final class ResultFolder {
 
@@ -78,12 +79,14 @@ final class ResultFolder {
             .valueStream()
             .map(each -> each.path("file").asText())
             .collect(Collectors.toSet());
+    List<Path> ofSingleFiles = new CommittedFolder(path).modulesOfSingleFiles();
     List<StoredUnit> all = new ArrayList<>();
     int tests = 0;
     for (Path folder : units) {
       StoredUnit unit = new StoredUnit(folder, tests + 1, languages, boards);
       if (!isProject()
           || !Files.exists(folder.resolve(ModuleReport.FILE_NAME))
+          || ofSingleFiles.contains(folder)
           || modules.contains(unit.file())) {
         all.add(unit);
         tests += unit.tests().size();

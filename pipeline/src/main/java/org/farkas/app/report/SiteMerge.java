@@ -64,7 +64,7 @@ final class SiteMerge {
 
   Site site(String id, Map<String, String> justified, Proofs proofs) {
     List<TargetResult> results =
-        targets.values().stream().map(each -> each.result(function, justified, proofs)).toList();
+        targets.values().stream().map(each -> each.result(justified, proofs)).toList();
     List<String> texts = results.stream().map(TargetResult::text).distinct().toList();
     String text =
         !place.text().isEmpty()

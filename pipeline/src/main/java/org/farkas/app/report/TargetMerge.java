@@ -27,8 +27,8 @@ import org.farkas.report.coverage.TestList;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One target as several results see it. Covered wins. A proof wins over an open verdict only if it
- * is for a direct call, because a proof for one caller says nothing about another.
+ * One target as several results see it. The modules that share a header can each have it. It is
+ * covered if one covers it, and infeasible only if all prove that.
  */
 @NullMarked
 final class TargetMerge {
@@ -102,14 +102,13 @@ final class TargetMerge {
   /**
    * The merged target.
    *
-   * @param function whose body holds it
    * @param justified by key, the user's reasons
    */
-  TargetResult result(String function, Map<String, String> justified, Proofs proofs) {
+  TargetResult result(Map<String, String> justified, Proofs proofs) {
     JsonNode first = entries.getFirst().item();
     String key = first.path("key").asText();
     TestList tests = TestList.of(entries.stream().flatMap(Entry::tests));
-    Status status = status(function);
+    Status status = status();
     String justification =
         status == Status.OPEN || status == Status.NOT_IN_SUITE
             ? justified.getOrDefault(key, "")
@@ -152,7 +151,7 @@ final class TargetMerge {
     return List.copyOf(merged.values());
   }
 
-  private Status status(String function) {
+  private Status status() {
     if (entries.stream().anyMatch(each -> each.is("covered"))) {
       return entries.stream().anyMatch(Entry::inSuite) ? Status.COVERED : Status.NOT_IN_SUITE;
     }
@@ -160,8 +159,6 @@ final class TargetMerge {
       return Status.OPEN;
     }
     return entries.stream().allMatch(each -> each.is("infeasible"))
-            || entries.stream()
-                .anyMatch(each -> each.is("infeasible") && each.unit().function().equals(function))
         ? Status.INFEASIBLE
         : Status.OPEN;
   }

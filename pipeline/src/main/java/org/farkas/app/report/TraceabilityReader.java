@@ -1,6 +1,8 @@
 package org.farkas.app.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.committed.CommittedFolder;
+import org.farkas.app.committed.RecordFile;
 import org.farkas.app.requirements.RequirementsFile;
 import org.farkas.app.requirements.TestLink;
 import org.farkas.base.ProjectFiles;
@@ -61,6 +64,7 @@ final class TraceabilityReader {
     if (texts.isEmpty()
         && own.isEmpty()
         && project.path("libraries").valueStream().map(this::fileOf).noneMatch(TestLink::occursIn)
+        && extraSuites().flatMap(List::stream).noneMatch(TestLink::occursIn)
         && units.stream().flatMap(it -> suiteOf(it).stream()).noneMatch(TestLink::occursIn)) {
       return Traceability.NONE;
     }
@@ -84,6 +88,7 @@ final class TraceabilityReader {
                                                     target.text(),
                                                     target.goal())))));
     units.stream().filter(it -> !suiteOf(it).isEmpty()).forEach(this::addSuite);
+    extraSuites().forEach(this::addExtraSuite);
     project.path("libraries").forEach(this::addLibrary);
     addExisting(own, root);
     return new Traceability(
@@ -119,9 +124,7 @@ final class TraceabilityReader {
                 .map(it -> out.resolve("tests").resolve(it)),
             ProjectFiles.below(unit.folder().resolve("tests"), "").stream()
                 .filter(
-                    it ->
-                        String.valueOf(it.getFileName())
-                            .matches("(run_)?test_.*\\.c(pp)?|.*(?<!Findings)Test\\.java")))
+                    it -> String.valueOf(it.getFileName()).matches(".*(?<!Findings)Test\\.java")))
         .filter(Files::isRegularFile)
         .distinct()
         .toList();
@@ -136,6 +139,32 @@ final class TraceabilityReader {
         unit.tests().stream()
             .filter(TestCase::inSuite)
             .collect(Collectors.groupingBy(TestCase::name)));
+  }
+
+  private Stream<List<Path>> extraSuites() {
+    return RecordFile.ofExtraSuites(out).stream()
+        .map(
+            record ->
+                ProjectFiles.entries(record.resolveSibling("")).stream()
+                    .filter(
+                        it -> String.valueOf(it.getFileName()).matches("(run_)?test_.*\\.c(pp)?"))
+                    .toList())
+        .filter(it -> !it.isEmpty());
+  }
+
+  /** The results name its tests with the name of its folder before them. */
+  private void addExtraSuite(List<Path> files) {
+    String prefix = files.getFirst().resolveSibling("").getFileName() + "/";
+    ArrayNode changes = JsonNodeFactory.instance.arrayNode();
+    units.forEach(unit -> state(unit).at("/report/changes").forEach(changes::add));
+    addSuite(
+        files,
+        out,
+        changes,
+        units.stream()
+            .flatMap(it -> it.tests().stream())
+            .filter(it -> it.name().startsWith(prefix))
+            .collect(Collectors.groupingBy(it -> it.name().substring(prefix.length()))));
   }
 
   private Path fileOf(JsonNode library) {

@@ -205,7 +205,8 @@ public record OutputFolder(Path folder, String unit, boolean force) {
     return folder.resolve(path);
   }
 
-  void claim(List<String> paths) {
+  /** Says that a committed record names these files as those of Farkas. */
+  public void claim(List<String> paths) {
     change(files -> files.claim(paths));
   }
 

@@ -28,7 +28,8 @@ import org.farkas.testcase.scenario.Scenario;
 
 /** The suite as data, so that it runs again without any search. */
 public final class InputsFile {
-  public static final String PATH = "tests/inputs.json";
+  public static final String NAME = "inputs.json";
+  public static final String PATH = "tests/" + NAME;
 
   /** Settings beside the flags. */
   public static final String CRITERION = "criterion";

@@ -158,6 +158,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
     for (Path module : ResultFolders.in(folder.resolve(ResultFolders.MODULES))) {
       files.add(module.resolve(function).resolve(InputsFile.PATH));
     }
+    RecordFile.ofExtraSuites(folder).forEach(it -> files.add(it.resolveSibling(InputsFile.NAME)));
     try (Stream<Path> all = Files.list(folder)) {
       all.filter(file -> file.toString().endsWith(".json")).sorted().forEach(files::add);
     } catch (IOException e) {

@@ -147,7 +147,7 @@ public record RunJob(Path out, Optional<Board> board, UserInterface user, Budget
     List<String> names = TestListing.in(List.of(file));
     List<TestOutcome> tests;
     if (!suite.isJava()) {
-      String cause = "its build was not stored, as by an older Farkas; run farkas generate again";
+      String cause = "the results of its module are missing or damaged; run farkas check";
       tests = TestListing.all(names, Status.NOT_BUILT, cause);
     } else if (board.isPresent()) {
       tests =

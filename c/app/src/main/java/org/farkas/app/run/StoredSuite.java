@@ -7,32 +7,27 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.farkas.app.delivery.BuildFile;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.LibraryReport;
-import org.farkas.report.json.ResultJson;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * A C or C++ suite in an output folder, with its build.
  *
- * @param results the folder of its module or function
+ * @param results the folder of its module
  * @param tests the folder to which the paths of the build are relative
  */
 @NullMarked
 public record StoredSuite(Path results, Path tests, SuiteBuild build) {
   private static final Pattern CHECKSUM = Pattern.compile("([0-9a-f]{64})  (.+)");
 
-  /** The suites of modules and functions whose build is known. */
+  /** The suites of modules whose build is known. */
   public static List<StoredSuite> in(Path out) {
     return DeliveredSuite.in(out).stream()
-        .filter(
-            suite ->
-                !suite.folder().equals(LibraryReport.FOLDER)
-                    || Files.exists(out.resolve(suite.folder()).resolve(ResultJson.FILE_NAME)))
+        .filter(suite -> !suite.folder().equals(LibraryReport.FOLDER))
         .flatMap(suite -> of(out, suite).stream())
         .toList();
   }
@@ -40,7 +35,10 @@ public record StoredSuite(Path results, Path tests, SuiteBuild build) {
   public static Optional<StoredSuite> of(Path out, DeliveredSuite suite) {
     Path folder = ProjectFiles.real(out);
     Path results = folder.resolve(suite.folder()).normalize();
-    return BuildFile.read(results)
+    return ExtraSuite.in(out).stream()
+        .filter(it -> it.file().equals(suite.file()))
+        .map(it -> it.header().build())
+        .findFirst()
         .or(() -> ModuleState.read(results).flatMap(state -> state.build().stream().findFirst()))
         .or(
             () ->

@@ -98,7 +98,8 @@ public final class BoardMeter {
   }
 
   private boolean isRunOf(StoredSuite stored, BoardRun.Suite ran) {
-    return ProjectFiles.real(stored.results()).equals(ProjectFiles.real(out.resolve(ran.folder())));
+    return ProjectFiles.real(stored.results()).equals(ProjectFiles.real(out.resolve(ran.folder())))
+        && ProjectFiles.real(out).resolve(ran.file()).resolveSibling("").equals(stored.tests());
   }
 
   private BoardTrace.Suite measure(StoredSuite stored, BoardRun.Suite ran) {

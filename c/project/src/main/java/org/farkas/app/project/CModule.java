@@ -335,7 +335,7 @@ final class CModule implements Project.Source {
       return withoutFunctions();
     }
     ReadTask.Result read = found.get();
-    if (!earlier.hasPassed() || store.hasTeamText()) {
+    if (!earlier.hasPassed() || store.hasTeamText() || !store.extraPaths().isEmpty()) {
       return compile(options, settings); // only the driver has the team's headers
     }
     LinkWrappers.write(read.program().link().texts(), layout.root());

@@ -40,6 +40,7 @@ import org.farkas.app.project.sources.SuiteNames;
 import org.farkas.app.project.store.CommittedModule;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredModules;
+import org.farkas.app.run.ExtraSuite;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -103,8 +104,8 @@ public final class CProject implements Project, AutoCloseable {
   private Comparator<Source> order = (_, _) -> 0;
   final FileFilter filter;
 
-  /** The builds of the library suites before the run. */
-  private List<SuiteBuild> libraryBuilds = List.of();
+  /** The {@link #furtherBuilds} before the run. */
+  private List<SuiteBuild> buildsBefore = List.of();
 
   private final Optional<Measurement> measurement;
   final List<ModuleSource> chosen;
@@ -289,7 +290,7 @@ public final class CProject implements Project, AutoCloseable {
   /** Runs the project. */
   public ProjectJob.Outcome run(Budget whole) {
     nameModules();
-    libraryBuilds = ProjectLibraries.builds(this);
+    buildsBefore = furtherBuilds();
     boolean isFirst = !functions.isEmpty() || modules.stream().anyMatch(CModule::mayWait);
     return isFirst ? WarmUp.during(() -> runModules(whole)) : runModules(whole);
   }
@@ -573,15 +574,23 @@ public final class CProject implements Project, AutoCloseable {
     List<SuiteBuild> builds = new ArrayList<>();
     inScope.forEach(each -> builds.addAll(each.store.build()));
     builds.addAll(Objects.requireNonNull(stored).otherBuilds(filter::excludes));
-    builds.addAll(ProjectLibraries.builds(this));
+    builds.addAll(furtherBuilds());
     boolean needed =
         measurement.isEmpty() || report.totals().open() + report.totals().notInSuite() > 0;
     return new BuildFiles(this)
         .write(
-            Stream.concat(Objects.requireNonNull(stored).builds().stream(), libraryBuilds.stream())
+            Stream.concat(Objects.requireNonNull(stored).builds().stream(), buildsBefore.stream())
                 .toList(),
             builds,
             needed);
+  }
+
+  /** The builds of the library suites and the extra suites. */
+  private List<SuiteBuild> furtherBuilds() {
+    return Stream.concat(
+            ProjectLibraries.builds(this).stream(),
+            ExtraSuite.in(layout.resolve("")).stream().map(ExtraSuite::buildFromTests))
+        .toList();
   }
 
   /** The committed files of a module; empty before the run. */

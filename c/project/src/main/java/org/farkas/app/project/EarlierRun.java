@@ -89,7 +89,7 @@ final class EarlierRun {
   }
 
   boolean hasPassed() {
-    return judged().map(it -> it.outcome().passed() || it.isExcused()).orElse(true);
+    return judged().map(JudgedSuite::hasPassed).orElse(true);
   }
 
   /** A hash of all that decides the results, apart from the texts of the sources. */

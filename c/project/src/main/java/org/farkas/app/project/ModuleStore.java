@@ -19,6 +19,7 @@ import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.CommittedModule;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.app.run.ExtraSuite;
 import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
@@ -88,7 +89,10 @@ final class ModuleStore {
           committed
               .get()
               .objections(
-                  source.file() + " no longer has functions", project.options, project.user::note);
+                  source.file() + " no longer has functions",
+                  layout,
+                  project.options,
+                  project.user::note);
       if (orphanedTests.isEmpty() && project.options.writesSuites()) {
         committed.get().delete(layout, project.files);
       }
@@ -100,6 +104,13 @@ final class ModuleStore {
 
   boolean hasTeamText() {
     return committed.filter(it -> Ownership.of(it.text(), it.record()).hasText()).isPresent();
+  }
+
+  /** The paths of the files of its extra suites. */
+  List<String> extraPaths() {
+    return ExtraSuite.of(layout.resolve(""), layout.root().resolve(source.file())).stream()
+        .flatMap(it -> it.paths().stream())
+        .toList();
   }
 
   /** Whether a stored result is about these settings, sources and committed files. */
@@ -116,7 +127,10 @@ final class ModuleStore {
   private String withCommitted(String settings, boolean checked) {
     return new ContentHash()
         .add(settings + checked)
-        .add(committedPaths().stream().map(it -> ContentHash.ofFile(layout.resolve(it))).toList())
+        .add(
+            Stream.concat(committedPaths().stream(), extraPaths().stream())
+                .map(it -> ContentHash.ofFile(layout.resolve(it)))
+                .toList())
         .toString();
   }
 
@@ -145,8 +159,9 @@ final class ModuleStore {
         status = status.and(project.write(List.of(file)));
       }
     }
+    // Reports compare the files with those that have run.
+    extraPaths().forEach(project.files::adopt);
     if (result.blocked()) {
-      // Reports compare the files with those that have run.
       committed.ifPresent(it -> before.forEach(project.files::adopt));
     } else if (status == ExitStatus.DECIDED) {
       build = result.build();

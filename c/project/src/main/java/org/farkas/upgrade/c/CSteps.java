@@ -21,6 +21,7 @@ public final class CSteps {
         new ModulesWithoutRecords(),
         new EditionHeaders(),
         new OldCppModules(),
-        new UnconfinedBuildFiles());
+        new UnconfinedBuildFiles(),
+        new FunctionFolders());
   }
 }

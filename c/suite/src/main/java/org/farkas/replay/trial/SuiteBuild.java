@@ -274,7 +274,8 @@ public record SuiteBuild(
         libraries);
   }
 
-  private static String unityFolder(List<String> flags, Path folder) {
+  /** The folder of Unity's sources among those of some flags; empty text if none has them. */
+  public static String unityFolder(List<String> flags, Path folder) {
     return flags.stream()
         .map(flag -> flag.replaceFirst("^-I", ""))
         .filter(path -> !path.isEmpty() && Files.exists(folder.resolve(path).resolve("unity.c")))

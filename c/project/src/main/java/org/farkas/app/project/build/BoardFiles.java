@@ -4,9 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.run.DeliveredSuite;
+import org.farkas.app.run.ExtraSuite;
 import org.farkas.app.run.StoredSuite;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -24,9 +26,12 @@ public final class BoardFiles {
       return;
     }
     List<SuiteBuild> builds =
-        DeliveredSuite.in(out).stream()
-            .flatMap(it -> StoredSuite.of(out, it).stream())
-            .map(StoredSuite::build)
+        Stream.concat(
+                DeliveredSuite.in(out).stream()
+                    .flatMap(it -> StoredSuite.of(out, it).stream())
+                    .filter(it -> it.tests().endsWith(ProjectLayout.TESTS))
+                    .map(StoredSuite::build),
+                ExtraSuite.in(out).stream().map(ExtraSuite::buildFromTests))
             .sorted(Comparator.comparing(SuiteBuild::program))
             .toList();
     Makefile.boardFiles(builds)

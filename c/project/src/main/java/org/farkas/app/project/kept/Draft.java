@@ -137,13 +137,19 @@ public record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
   /** Runs it in a folder beside the tests folder, where its relative paths mean the same. */
   public CommittedSuite.Outcome run(
       ProjectLayout layout, Budget whole, Predicate<String> listener) {
-    try (ScratchFolder scratch = ScratchFolder.createIn(layout.resolve(""))) {
+    return run(layout.resolve(ProjectLayout.TESTS), layout, whole, listener);
+  }
+
+  /** The same for a suite that lies in another folder. */
+  CommittedSuite.Outcome run(
+      Path home, ProjectLayout layout, Budget whole, Predicate<String> listener) {
+    try (ScratchFolder scratch = ScratchFolder.createIn(home.resolveSibling(""))) {
       OutputFolder folder = new OutputFolder(scratch.path(), "", true);
       Stream.concat(
               others.stream(),
               text.texts().entrySet().stream().map(it -> file(it.getKey(), it.getValue())))
           .forEach(it -> folder.store(new OutputFile(name(it), it.content(), false)));
-      for (Path each : ProjectFiles.entries(layout.resolve(ProjectLayout.TESTS))) {
+      for (Path each : ProjectFiles.entries(home)) {
         Path link = scratch.path().resolve(each.getFileName());
         if (!Files.exists(link)) {
           Files.createSymbolicLink(link, each);

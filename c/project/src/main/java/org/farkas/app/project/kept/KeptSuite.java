@@ -22,6 +22,7 @@ import org.farkas.certificate.json.ProofHintJson;
 import org.farkas.criteria.Target;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.queue.QueuedFile;
+import org.farkas.job.queue.Rank;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport.Change;
 import org.farkas.search.Candidate;
@@ -51,6 +52,7 @@ public final class KeptSuite {
   final Map<String, Set<String>> deleted = new HashMap<>();
 
   private final ProjectOptions options;
+  private final List<ExtraReview> extras;
   private final List<Change> changes = new ArrayList<>();
   private final List<Change> accepted = new ArrayList<>();
 
@@ -84,6 +86,8 @@ public final class KeptSuite {
                             ? "--force overwrites its file"
                             : "it cannot be written for another framework")));
     review.problems.forEach(this::decide);
+    this.extras = judged.map(it -> reviewExtras(it, code, time)).orElse(List.of());
+    extras.forEach(this::decide);
     this.rewrites = whole && changes.isEmpty();
     if (rewrites && review.text().tests().stream().anyMatch(this::isLeftOut)) {
       throw DiagnosticException.user(
@@ -138,22 +142,59 @@ public final class KeptSuite {
         || !build.orElseThrow().framework().equals(review.printer(build).wanted());
   }
 
+  private static List<ExtraReview> reviewExtras(
+      JudgedSuite judged, ModuleCode code, QueuedFile time) {
+    List<ExtraReview> all =
+        judged.module().extras(code.layout()).stream()
+            .map(it -> new ExtraReview(it, code))
+            .toList();
+    time.forEach(
+        Rank.COMPILING,
+        all,
+        each ->
+            Optional.ofNullable(judged.extras().get(each.name()))
+                .ifPresent(it -> each.review(it, judged.excuses(it), time.whole())));
+    return all;
+  }
+
+  private void decide(ExtraReview extra) {
+    extra.problems.forEach(
+        (test, change) -> {
+          if (review.code.functions().leavesOut(change.function())) {
+            changes.add(change);
+          } else if (decide(test, change, extra.isEdited(test), /* known= */ true)) {
+            extra.dropped.add(test);
+          }
+        });
+  }
+
   private void decide(String test, Change change) {
     boolean known = review.text().tests().contains(test);
-    boolean edited =
-        !options.force()
-            && !review.volatileTests.problems.containsKey(test)
+    boolean ofTeam =
+        !review.volatileTests.problems.containsKey(test)
             && (known ? review.team.tests().contains(test) : review.team.hasText());
+    if (decide(test, change, ofTeam, known)) {
+      removed.add(test);
+    }
+  }
+
+  /**
+   * Returns whether the change is accepted.
+   *
+   * @param known whether it is about one test, and not a whole suite
+   */
+  private boolean decide(String test, Change change, boolean ofTeam, boolean known) {
+    boolean edited = ofTeam && !options.force();
     if (!edited
         && !isLeftOut(test)
         && !(review.volatileTests.problems.containsKey(test)
             && review.code.functions().leavesOut(change.function()))
         && options.policy().accepts(change, test, review.declarations.called(change.function()))) {
       accepted.add(change);
-      removed.add(test);
-    } else {
-      changes.add(edited && (known || options.accept()) ? change.ofEditedTest() : change);
+      return true;
     }
+    changes.add(edited && (known || options.accept()) ? change.ofEditedTest() : change);
+    return false;
   }
 
   private void addDeleted(SuiteRecord.Section section) {
@@ -193,14 +234,12 @@ public final class KeptSuite {
 
   /** The tests that count by their text, and those of the functions that the run leaves out. */
   public List<ExistingCoverage.Test> measured() {
-    if (rewrites) {
-      return List.of();
-    }
-    List<ExistingCoverage.Test> tests = new ArrayList<>(review.measured);
+    List<ExistingCoverage.Test> tests = new ArrayList<>(rewrites ? List.of() : review.measured);
+    extras.forEach(it -> tests.addAll(it.measured));
     TraceReader reader = new TraceReader(review.code.engine().source());
     runs.forEach(
         (test, run) -> {
-          if (isLeftOut(test) && review.backed.contains(test)) {
+          if (!rewrites && isLeftOut(test) && review.backed.contains(test)) {
             tests.add(
                 new ExistingCoverage.Test(
                     test, reader.read(run.usable()), ExistingCoverage.Origin.SUITE));
@@ -217,6 +256,11 @@ public final class KeptSuite {
         new ExistingCoverage(List.of(test))
             .in(review.code.engine().source(), Set.copyOf(review.code.functions().counted()));
     return !seen.rows().isEmpty() || !seen.selections().isEmpty();
+  }
+
+  /** Writes the accepted changes of the extra suites. */
+  public void writeExtras() {
+    extras.forEach(ExtraReview::write);
   }
 
   /** The runs of the generated tests of a function. */

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.committed.text.SuiteText;
+import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
@@ -52,6 +53,11 @@ final class SuiteCoverage {
 
   /** Empty if the instrumented suite does not build. */
   static Optional<SuiteCoverage> of(Draft suite, ModuleCode code, Budget whole) {
+    return of(suite, code.layout().resolve(ProjectLayout.TESTS), code, whole);
+  }
+
+  /** The same for a suite that lies in another folder. */
+  static Optional<SuiteCoverage> of(Draft suite, Path home, ModuleCode code, Budget whole) {
     Program program = code.engine().program();
     SuiteCoverage coverage = new SuiteCoverage(program.source(), suite.text());
     List<OutputFile> files = new ArrayList<>(suite.others());
@@ -61,7 +67,7 @@ final class SuiteCoverage {
     for (boolean clang : List.of(true, false)) {
       CommittedSuite.Outcome outcome =
           new Draft(text, build(suite.build(), clang), files)
-              .run(code.layout(), whole, coverage::take);
+              .run(home, code.layout(), whole, coverage::take);
       if (outcome.end() == CommittedSuite.End.RAN) {
         DebugLog.log("%s: measured %d tests", code.source().name(), coverage.numbers.size());
         return Optional.of(coverage);

@@ -459,6 +459,7 @@ public final class ModuleRun {
                   Optional.ofNullable(searches.get(name))
                       .map(it -> it.proofsToCommit(infeasible))
                       .orElse(List.of())));
+      module.suite().writeExtras();
       update.get().notes().forEach(module.user::note);
     }
     if (module.options.general().isFiltered()) {

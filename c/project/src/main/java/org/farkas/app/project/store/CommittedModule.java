@@ -16,6 +16,7 @@ import org.farkas.app.committed.RecordFile;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.delivery.ModuleState;
+import org.farkas.app.run.ExtraSuite;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.EditableFiles;
 import org.farkas.job.project.ProjectOptions;
@@ -79,7 +80,12 @@ public record CommittedModule(
     return header.build().stream().filter(it -> !it.parts().isEmpty()).findFirst();
   }
 
-  /** Its paths in the output folder. */
+  /** The further test programs of its file. */
+  public List<ExtraSuite> extras(ProjectLayout layout) {
+    return ExtraSuite.of(layout.resolve(""), layout.resolve(header.root()).resolve(header.file()));
+  }
+
+  /** Its paths in the output folder, without those of its extra suites. */
   public List<String> paths() {
     return Stream.concat(
             Stream.concat(
@@ -95,16 +101,22 @@ public record CommittedModule(
 
   /** The tests that stand in the way of deleting the module. Those that are accepted get a note. */
   public List<ModuleReport.Change> objections(
-      String reason, ProjectOptions options, Consumer<String> notes) {
-    List<ModuleReport.Change> all = record.dropped(reason);
+      String reason, ProjectLayout layout, ProjectOptions options, Consumer<String> notes) {
+    List<ModuleReport.Change> all = new ArrayList<>(record.dropped(reason));
+    List<String> edited = new ArrayList<>(Ownership.of(text(), record).tests());
+    for (ExtraSuite each : extras(layout)) {
+      SuiteText suite = each.text();
+      suite
+          .tests()
+          .forEach(
+              it -> all.add(ModuleReport.Change.dropped(each.header().function(), it, reason)));
+      edited.addAll(Ownership.of(suite, each.record()).tests());
+    }
     List<ModuleReport.Change> left = new ArrayList<>(all);
     left.removeIf(options.policy()::accepts);
     if (left.isEmpty() && !options.force()) {
-      Ownership.of(text(), record)
-          .tests()
-          .forEach(
-              it ->
-                  left.add(ModuleReport.Change.dropped(header.file(), it, reason).ofEditedTest()));
+      edited.forEach(
+          it -> left.add(ModuleReport.Change.dropped(header.file(), it, reason).ofEditedTest()));
     }
     if (left.isEmpty()) {
       ModuleReport.Change.accepted(header.file(), all).forEach(notes);
@@ -112,10 +124,14 @@ public record CommittedModule(
     return left;
   }
 
-  /** Deletes its suite, its record and its cached results. */
+  /** Deletes its suites, its record and its cached results. */
   public void delete(ProjectLayout layout, EditableFiles written) {
     ModuleState.read(layout.resolve(ProjectLayout.module(name)))
         .ifPresent(it -> it.outputs().forEach(written::delete));
+    for (ExtraSuite each : extras(layout)) {
+      written.claim(each.paths());
+      layout.out().deleteFolder(each.path(""));
+    }
     written.claim(paths());
     paths().forEach(written::discard);
     layout.out().deleteFolder(ProjectLayout.module(name));

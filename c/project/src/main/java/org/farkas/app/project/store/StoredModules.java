@@ -141,7 +141,8 @@ public final class StoredModules {
       ProjectOptions options, EditableFiles files, Consumer<String> notes) {
     List<ModuleReport.Change> left = new ArrayList<>();
     for (CommittedModule each : List.copyOf(orphans)) {
-      if (!left.addAll(each.objections(each.header().file() + " no longer exists", options, notes))
+      if (!left.addAll(
+              each.objections(each.header().file() + " no longer exists", layout, options, notes))
           && options.writesSuites()) {
         each.delete(layout, files);
         orphans.remove(each);

@@ -1,0 +1,63 @@
+/*
+ * Tests of ../../tax.c, written by Farkas.
+ *
+ * The expected values record what the code did when this file was generated.
+ * A failing test means that the behaviour has changed, not that it is wrong.
+ *
+ * Build and run in this folder; clang takes the same flags as gcc:
+ *     cc -c farkas_confine.c
+ *     gcc -O0 -ffp-contract=off -o test_tax test_tax.c -lm farkas_confine.o
+ *     ./test_tax      runs all tests, each in its own process
+ *     ./test_tax 3    runs only test 3, without fork(), for debugging
+ *
+ * Where fork() is available, tests are isolated and may exit, abort or hang.
+ * Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Tests
+ * that end it are then skipped, and so are tests that need the initial value of a
+ * variable that an earlier test uses. -DFARKAS_ONLY=3 runs only test 3.
+ *
+ * A cross-compiler builds this file for a board: see 'farkas run --help'.
+ */
+
+/* Without an operating system, or with -DFARKAS_BOARD=1, the suite runs on a board. */
+#if defined(FARKAS_BOARD) ? FARKAS_BOARD \
+    : !(defined(__unix__) || defined(__linux__) || defined(__APPLE__) || defined(_WIN32))
+#define FARKAS_FREESTANDING
+#endif
+
+/* The source under test. */
+#include "../../tax.c"
+
+#include "farkas_test.h"
+
+/* Resets the state of the previous test. Each test sets the file-scope variables itself. */
+static void farkas_reset(void)
+{
+    farkas_differences = 0;
+    farkas_index = -1;
+}
+
+static void test_tax_returns_2_for_11(void)
+{
+    int result = tax(11);
+
+    expect_int(result, 2);
+}
+
+static void test_tax_returns_0_for_10(void)
+{
+    int result = tax(10);
+
+    expect_int(result, 0);
+}
+
+#define FARKAS_TEST_THAT(test, end, code) FARKAS_ROW(#test, test, end, code)
+#define FARKAS_TEST(test) FARKAS_ROW(#test, test, FARKAS_RETURNS, 0)
+static const struct farkas_test farkas_tests[] = {
+    FARKAS_TEST(test_tax_returns_2_for_11),
+    FARKAS_TEST(test_tax_returns_0_for_10),
+};
+
+int main(int argc, char **argv)
+{
+    return farkas_main(farkas_tests, sizeof farkas_tests / sizeof farkas_tests[0], argc, argv);
+}

@@ -1,0 +1,4 @@
+int tax(int amount)
+{
+    return amount > 10 ? 2 : 0;
+}
