@@ -91,9 +91,21 @@ record CRunOptions(
    * The same with the functions that {@code farkas.yaml} chooses, as if the user had typed them.
    */
   RunConfiguration withChosenFunctions() {
+    return choosing(functions());
+  }
+
+  private RunConfiguration choosing(List<String> functions) {
     Settings chosen =
-        new Settings(functions().stream().map(it -> new Setting(Options.FUNCTION, it)).toList());
+        new Settings(functions.stream().map(it -> new Setting(Options.FUNCTION, it)).toList());
     return configuration.withGiven(configuration.given().overriddenBy(chosen));
+  }
+
+  /** A Test-Comp suite is for {@code main}, unless the user chooses other functions. */
+  CRunOptions withTestCompEntry() {
+    if (choosesFunctions() || !GenerateArguments.testComp(configuration.settings())) {
+      return this;
+    }
+    return new CRunOptions(choosing(List.of("main")), path, clangFlags, notes);
   }
 
   boolean isSourceFile() {
@@ -164,7 +176,11 @@ record CRunOptions(
     String mode = settings.find(Options.LIBRARY).orElse("auto");
     return switch (mode) {
       case "auto" ->
-          choosesFunctions() || settings.has(Options.CALLEES) || settings.has(Options.STRATEGY)
+          choosesFunctions()
+                  || settings.has(Options.CALLEES)
+                  || settings.has(Options.STRATEGY)
+                  || CriterionArgument.ofPaths(settings)
+                  || settings.get(Options.COUNT_PATHS)
               ? LibraryOptions.Mode.KEEP
               : LibraryOptions.Mode.AUTO;
       case "on" -> LibraryOptions.Mode.ON;
@@ -215,9 +231,12 @@ record CRunOptions(
     Map<String, Settings> own = settings.byFunction();
     SourceRequest request = request(file, settings.general(), own);
     GenerateOptions general =
-        GenerateArguments.parse(settings.general(), request).withFunctions(functions());
+        GenerateArguments.parse(exporting(settings.general(), file), request)
+            .withFunctions(functions());
     Map<String, GenerateOptions> options = new HashMap<>();
-    own.forEach((function, each) -> options.put(function, GenerateArguments.parse(each, request)));
+    own.forEach(
+        (function, each) ->
+            options.put(function, GenerateArguments.parse(exporting(each, file), request)));
     Stream.concat(Stream.of(general), options.values().stream())
         .flatMap(each -> each.contract().samples().stream())
         .flatMap(samples -> samples.warnings().stream())
@@ -238,6 +257,19 @@ record CRunOptions(
         Optional.empty(),
         Optional.empty(),
         new RecordedCalls());
+  }
+
+  /** Files may have functions of the same name, so each gets its own folder for --export-lp. */
+  private Settings exporting(Settings settings, Path file) {
+    if (isSourceFile() || !settings.has(Options.EXPORT_LP)) {
+      return settings;
+    }
+    Path home = ProjectSources.home(path);
+    Path absolute = file.toAbsolutePath().normalize();
+    Path below = (absolute.startsWith(home) ? home : Path.of("/")).relativize(absolute);
+    Path folder = settings.get(Options.EXPORT_LP).resolve(below);
+    return settings.overriddenBy(
+        new Settings(List.of(new Setting(Options.EXPORT_LP, folder.toString()))));
   }
 
   /** One program serves all functions of a file, so it has what the options of any need. */

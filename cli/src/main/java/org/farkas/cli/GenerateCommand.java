@@ -109,7 +109,9 @@ final class GenerateCommand extends Subcommand {
     private static ExitStatus generate(Session session, CodeUnderTest code) {
       return code.isJava()
           ? new JavaCommand(session, code).call()
-          : new ProjectCommand(session, code.cOptions(session).withoutProjectKeys()).call();
+          : new ProjectCommand(
+                  session, code.cOptions(session).withTestCompEntry().withoutProjectKeys())
+              .call();
     }
   }
 }

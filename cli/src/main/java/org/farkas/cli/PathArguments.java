@@ -50,6 +50,9 @@ final class PathArguments {
           "--resume and --aliases do not work with --strategy " + strategy,
           "remove them, or use the default strategy");
     }
+    if (settings.get(Options.PRUNE)) {
+      throw bad("--prune cannot be used with a path criterion", "remove the option");
+    }
     if (keptTests < 0) {
       throw bad("--kept-tests must not be negative", "");
     }

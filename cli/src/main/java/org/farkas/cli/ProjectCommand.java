@@ -18,7 +18,6 @@ import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Shell;
-import org.farkas.cli.options.CriterionArgument;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
@@ -50,7 +49,9 @@ record ProjectCommand(Session session, CRunOptions options) {
 
   /** Refuses bad options before a module is searched, so that its stored suite is kept. */
   private static void check(Settings settings) {
-    refuseFunctionOptions(settings);
+    if (settings.has(Options.SPARK)) {
+      checkSpark(settings);
+    }
     settings
         .find(Options.SEEDS)
         .filter(each -> !each.isEmpty())
@@ -58,26 +59,15 @@ record ProjectCommand(Session session, CRunOptions options) {
         .ifPresent(StoredSeeds::check);
   }
 
-  private static void refuseFunctionOptions(Settings settings) {
-    String refused;
-    if (CriterionArgument.ofPaths(settings) || settings.get(Options.COUNT_PATHS)) {
-      refused = "paths are counted";
-    } else if (GenerateArguments.testComp(settings)) {
-      refused = "test-comp suites are written";
-    } else if (settings.has(Options.SEEDS) && settings.has(Options.SPARK)) {
+  private static void checkSpark(Settings settings) {
+    if (settings.has(Options.SEEDS)) {
       throw bad("--seeds cannot be used with --spark", "take the seeds over in a local run first");
-    } else if (settings.has(Options.SAMPLES) && settings.has(Options.SPARK)) {
-      throw bad("--samples cannot be used with --spark", "remove one of the options");
-    } else if (settings.has(Options.EXPORT_LP)) {
-      // Functions of the same name would share a folder, and reused ones would write nothing.
-      refused = "--export-lp is written";
-    } else {
-      return;
     }
-    throw DiagnosticException.user(
-        "no-function-chosen",
-        refused + " for single functions, not for a project",
-        "use --function NAME or --all");
+    for (Option<?> option : List.of(Options.SAMPLES, Options.EXPORT_LP)) {
+      if (settings.has(option)) {
+        throw bad(option + " cannot be used with --spark", "remove one of the options");
+      }
+    }
   }
 
   private ModuleOptions module(Path file) {

@@ -159,7 +159,8 @@ class CliTest {
         "generate a.c --string p=1 --buffer p|both a --string and a --buffer",
         "generate a.c --globals none|--globals must be 'input' or 'initial'",
         "generate sketch.c --function g|has no function 'g'",
-        "generate ../examples/greenhouse --count-paths|use --function NAME",
+        "generate a.c --criterion paths --require paths=90|--require paths must be 100",
+        "generate a.c --criterion paths --prune|--prune cannot be used with a path criterion",
         "generate sketch.c --function f --not-null q|'q' names no parameter of f",
         "forget|unknown option or extra argument: forget",
         "|no command given"

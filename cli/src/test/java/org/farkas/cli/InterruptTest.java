@@ -102,25 +102,44 @@ class InterruptTest {
   }
 
   @Test
-  void anInterruptOfAllProcessesDeliversWhatWasFound() throws Exception {
+  void anInterruptOfAllProcessesKeepsThePathsThatWereFound() throws Exception {
     Path file =
         Files.writeString(
             folder.resolve("unit.c"),
             "int unit(const int a[24]) { int s = 0, i;"
                 + " for (i = 0; i < 24; i++) if (a[i] > i) s++; return s; }\n");
     Path out = folder.resolve("out");
+    Path paths = out.resolve("modules/unit/unit/paths.jsonl");
     Foreground program =
         Foreground.generate(
-            file.toString(), "--function=unit", "--criterion=paths", "--budget=2m", "--out=" + out);
+            file.toString(),
+            "--function=unit",
+            "--criterion=paths",
+            "--kept-tests=5",
+            "--budget=2m",
+            "--out=" + out);
     try {
-      Path paths = out.resolve("unit/paths.jsonl");
+
       program.await(() -> Files.exists(paths) && Files.size(paths) > 0);
-      assertThat(program.interrupted()).containsOnlyOnce(", interrupted").doesNotContain("error");
+      assertThat(program.interrupted()).contains("interrupted").doesNotContain("error");
     } finally {
       program.process().destroyForcibly();
     }
-    assertThat(out.resolve("unit/tests/test_unit.c")).content().contains("Covers this path");
-    assertThat(out.resolve("unit/result.json")).content().contains("interrupted with ");
+    String found = Files.readString(paths);
+    Process resumed =
+        Foreground.generate(
+                file.toString(),
+                "--function=unit",
+                "--criterion=paths",
+                "--kept-tests=5",
+                "--budget=100ms",
+                "--resume",
+                "--out=" + out)
+            .process();
+    String said = new String(resumed.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(resumed.waitFor()).as(said).isZero();
+    assertThat(paths).content().startsWith(found);
+    assertThat(out.resolve("tests/test_unit.c")).content().contains("Covers this path");
   }
 
   @Test

@@ -121,15 +121,6 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
     return prefix + ("_%0" + digits + "d").formatted(index + 1);
   }
 
-  /** All of these tests, by their numbers, each there for a path of its own. */
-  public static SuitePlan ofPaths(int tests, List<String> findingKinds) {
-    List<PlannedTest> planned = new ArrayList<>();
-    for (int test = 0; test < tests; test++) {
-      planned.add(new PlannedTest(test, numbered("test", test, tests) + "_path", List.of(), true));
-    }
-    return new SuitePlan(planned, findingNames(findingKinds), false);
-  }
-
   private static List<String> findingNames(List<String> kinds) {
     return IntStream.range(0, kinds.size())
         .mapToObj(i -> numbered("finding", i, kinds.size()) + "_" + words(kinds.get(i)))

@@ -4,9 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.SuitePlan;
@@ -41,19 +39,6 @@ public record Delivered(
 
   public Delivered withFiles(List<OutputFile> others) {
     return new Delivered(others, remarks, problem, mutants);
-  }
-
-  /** The remarks, and one for each faulting test that the suite holds in a file of its name. */
-  Map<String, Remark> remarksOn(SuitePlan plan) {
-    Set<String> names =
-        files.stream()
-            .map(file -> file.path().replaceAll(".*/|\\.[^./]*$", ""))
-            .collect(Collectors.toSet());
-    Map<String, Remark> all = new HashMap<>(remarks);
-    plan.tests().stream()
-        .filter(test -> !test.clean() && names.contains(test.name()))
-        .forEach(test -> all.put(test.name(), new Remark.Faulting()));
-    return all;
   }
 
   /** A suite for which no test program could be written. */

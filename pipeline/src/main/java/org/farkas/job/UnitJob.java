@@ -166,7 +166,7 @@ public final class UnitJob {
             ledger,
             outcome.found(),
             plan,
-            delivered.remarksOn(plan),
+            delivered.remarks(),
             unit.decisions(),
             new VerdictExplanation(ledger),
             measured.apply(outcome.found().effort()));

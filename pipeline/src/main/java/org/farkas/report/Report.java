@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.MissingRowExplanation;
+import org.farkas.criteria.PathsCriterion;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.TargetTree;
 import org.farkas.criteria.Verdict;
@@ -28,6 +30,7 @@ import org.farkas.schedule.RefinementCounts;
  * @param items the criterion's targets in the order of the source
  * @param conditions both pairings of MC/DC for every condition in scope
  * @param decisions the rows seen of every decision in scope
+ * @param paths for each function whose paths were enumerated or counted
  * @param arguments how certificates argue, by their names, where there is something to say of it
  * @param minimalSuite whether no smaller choice among the confirmed tests does the same
  * @param hints options that would show more; for the summary only
@@ -39,7 +42,7 @@ public record Report(
     List<ConditionEntry> conditions,
     List<DecisionEntry> decisions,
     List<TestEntry> tests,
-    Optional<Paths> paths,
+    List<Paths> paths,
     List<FindingEntry> findings,
     List<PreconditionEntry> requiredPreconditions,
     List<MismatchEntry> replayMismatches,
@@ -232,10 +235,21 @@ public record Report(
    * @param enumeration more, if paths are the criterion
    */
   public record Paths(
-      long feasible, long infeasible, boolean complete, Optional<Enumeration> enumeration) {
+      String function,
+      long feasible,
+      long infeasible,
+      boolean complete,
+      Optional<Enumeration> enumeration) {
     /** Counted by the way. */
-    public static Paths counted(long feasible, long infeasible, boolean complete) {
-      return new Paths(feasible, infeasible, complete, Optional.empty());
+    public static Paths counted(String function, long feasible, long infeasible, boolean complete) {
+      return new Paths(function, feasible, infeasible, complete, Optional.empty());
+    }
+
+    /** The paths that count without an item of their own. All unconfirmed ones share one item. */
+    private Totals withoutItems() {
+      long unlisted = enumeration.map(Enumeration::unlisted).orElse(0L);
+      long open = enumeration.map(it -> Math.max(0, feasible - it.confirmed() - 1)).orElse(0L);
+      return new Totals(unlisted + open, unlisted, 0, open, unlisted, 0);
     }
   }
 
@@ -245,6 +259,7 @@ public record Report(
    * @param aliases how memory at unknown places was treated
    * @param tests that were made
    * @param confirmed paths that the real program takes on their tests' inputs
+   * @param unlisted the confirmed paths whose tests were not kept
    * @param cut prefixes that were given up at the limit of iterations
    * @param faulty paths on which something goes wrong
    * @param incompleteBecause why there may be others
@@ -258,8 +273,10 @@ public record Report(
    */
   public record Enumeration(
       String aliases,
+      Optional<String> precondition,
       long tests,
       long confirmed,
+      long unlisted,
       long cut,
       long faulty,
       List<String> incompleteBecause,
@@ -293,7 +310,7 @@ public record Report(
       String measure, long count, long number, String path, Optional<String> test) {}
 
   /** The same with paths as items. */
-  public Report withPaths(List<Item> pathItems, List<TestEntry> pathTests, Paths found) {
+  public Report withPaths(List<Item> pathItems, List<TestEntry> pathTests, List<Paths> found) {
     return new Report(
         header,
         interrupted,
@@ -301,7 +318,7 @@ public record Report(
         conditions,
         decisions,
         pathTests,
-        Optional.of(found),
+        found,
         findings,
         requiredPreconditions,
         replayMismatches,
@@ -446,16 +463,17 @@ public record Report(
    * all count.
    */
   public Totals totals() {
-    Totals ofItems = Totals.of(items);
-    return paths
-        .flatMap(Paths::enumeration)
-        .map(
-            found -> {
-              long all = paths.orElseThrow().feasible();
-              return new Totals(
-                  all, found.confirmed(), 0, all - found.confirmed(), ofItems.notInSuite(), 0);
-            })
-        .orElse(ofItems);
+    return totals(items, _ -> true);
+  }
+
+  /** The same for the items of some functions. */
+  public Totals totals(List<Item> own, Predicate<String> functions) {
+    return Totals.of(own)
+        .plus(
+            Totals.sum(
+                paths.stream()
+                    .filter(it -> functions.test(it.function()))
+                    .map(Paths::withoutItems)));
   }
 
   /** The same for what is about one of several criteria. */
@@ -465,7 +483,11 @@ public record Report(
 
   public SortedMap<String, Totals> totalsByCriterion() {
     SortedMap<String, Totals> all = new TreeMap<>();
-    criteria().forEach(name -> all.put(name, totalsOf(name)));
+    if (PathsCriterion.parse(header.criterion()).isPresent()) {
+      all.put(PathsCriterion.NAME, totals()); // requirements have one name for all limits
+    } else {
+      criteria().forEach(name -> all.put(name, totalsOf(name)));
+    }
     return all;
   }
 

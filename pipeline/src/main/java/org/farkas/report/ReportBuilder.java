@@ -119,7 +119,7 @@ public final class ReportBuilder {
         builder.conditions(tables),
         tables.stream().map(builder::decision).toList(),
         tests,
-        found.paths(),
+        List.of(),
         builder.findings(),
         found.requiredPreconditions(),
         found.mismatches(),

@@ -133,11 +133,6 @@ public record SearchResult(
     return new SuitePlan.PlannedTest(test.test(), name, test.reasons(), true);
   }
 
-  /** Plans a suite of all tests, each for a path of its own. */
-  public SuitePlan planPaths() {
-    return SuitePlan.ofPaths(tests.size(), findingKinds());
-  }
-
   private List<String> findingKinds() {
     return findings.stream().map(Fault::kind).toList();
   }

@@ -90,7 +90,7 @@ class MutationReportTest {
             List.of(
                 test("kept", Optional.empty()),
                 test("dropped", Optional.of(new Remark.LeftOut("")))),
-            Optional.empty(),
+            List.of(),
             List.of(),
             List.of(),
             List.of(),

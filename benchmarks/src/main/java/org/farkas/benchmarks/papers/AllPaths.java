@@ -91,11 +91,11 @@ public final class AllPaths {
       long start = System.nanoTime();
       run(command, out.resolve("log"), 1);
       seconds = (System.nanoTime() - start) / 1e9;
-      Path results = out.resolve(row.function());
+      Path results = out.resolve("modules").resolve(row.file());
       paths = ResultReader.tree(results.resolve("result.json")).get("paths");
       Path program = out.resolve("blocks");
       compile(source, out, program);
-      tests(results.resolve("paths.jsonl"), out.resolve("inputs"));
+      tests(results.resolve(row.function()).resolve("paths.jsonl"), out.resolve("inputs"));
       run(List.of(program.toString(), out.resolve("inputs").toString()), out.resolve("hashes"), 0);
       Set<String> distinct = new HashSet<>(Files.readAllLines(out.resolve("hashes")));
       nativePaths = distinct.size();

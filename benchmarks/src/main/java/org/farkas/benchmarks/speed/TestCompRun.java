@@ -61,7 +61,7 @@ final class TestCompRun {
 
     Measured farkas = farkas(budgetSeconds);
     String seconds = String.valueOf(Math.max(budgetSeconds, Math.round(farkas.seconds())));
-    List<Path> suite = values(work.resolve("out/main/tests"), folder("farkas"));
+    List<Path> suite = values(suite(), folder("farkas"));
     Measured random =
         Measured.timed(List.of(in("random.exe"), seconds, folder("random").toString()), work);
     fuzz(Double.parseDouble(seconds));
@@ -75,6 +75,17 @@ final class TestCompRun {
         taken(counts("bytes", files(folder("corpus")))),
         suite.size(),
         (remark(farkas) + (random.exit() == 0 ? "" : " random testing crashed")).strip());
+  }
+
+  /** The folder of the XML files. The task is the only module, and has none after an error. */
+  private Path suite() throws IOException {
+    Path modules = work.resolve("out/modules");
+    List<Path> all = Files.isDirectory(modules) ? files(modules) : List.of();
+    return all.stream()
+        .filter(Files::isDirectory)
+        .findFirst()
+        .orElse(modules)
+        .resolve("main/test-suite");
   }
 
   /** A task may overwrite libFuzzer's stack. It then starts again with the time that is left. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Scope;
 import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.emit.frameworks.TestComp;
 import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.ir.Module;
 import org.farkas.job.JobOptions;
@@ -126,6 +127,31 @@ public record GenerateOptions(
         format,
         contract,
         checks);
+  }
+
+  /** The same with other paths to enumerate or to count. */
+  public GenerateOptions withPaths(Optional<AllPathsOptions> enumerated, boolean counted) {
+    return new GenerateOptions(
+        source,
+        functions,
+        all,
+        scope,
+        criterion,
+        strategy,
+        shapes,
+        work,
+        counted,
+        out,
+        force,
+        enumerated,
+        format,
+        contract,
+        checks);
+  }
+
+  /** Whether the tests are also written for Test-Comp. */
+  public boolean testComp() {
+    return format.filter(TestComp.class::isInstance).isPresent();
   }
 
   /** The same with another search. */

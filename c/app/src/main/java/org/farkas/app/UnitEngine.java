@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -47,9 +46,6 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
 
   /** How many reads of volatile objects have values of their own in runs of a function. */
   int volatileReads(String function);
-
-  /** Tells the text of the file, with all that it includes and the flags, from other texts. */
-  String textHash();
 
   /** The files that the program was read from, without system headers. */
   Collection<Path> userFiles();
@@ -167,24 +163,10 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
    * What a test of a path is there for.
    *
    * @param number of the path
-   * @param outcomes of its conditions, in words
    * @param path in words, with the lines of its statements
    * @param oracle what the user's oracle says of it
    */
-  record PathTest(long number, List<String> outcomes, String path, Optional<OracleCheck> oracle) {
-    private static final int TITLE_WORDS = 12;
-
-    /** Its number and its outcomes; of many, those in the middle are left out. */
-    public String title() {
-      List<String> words = new ArrayList<>(outcomes);
-      if (words.size() > TITLE_WORDS) {
-        int left = words.size() - TITLE_WORDS;
-        words.subList(TITLE_WORDS / 2, TITLE_WORDS / 2 + left).clear();
-        words.add(TITLE_WORDS / 2, "... %d more ...".formatted(left));
-      }
-      return "path %d: %s".formatted(number, String.join(", ", words));
-    }
-
+  record PathTest(long number, String path, Optional<OracleCheck> oracle) {
     public List<String> comments() {
       List<String> comments = new ArrayList<>(List.of("Covers this path: " + path));
       oracle.ifPresent(check -> comments.add("oracle: " + check.verdict().label()));
@@ -197,28 +179,13 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
     }
   }
 
-  /**
-   * A searched unit whose tests are to be written.
-   *
-   * @param paths by the tests' numbers, the paths they are there for
-   */
+  /** A searched unit whose tests are to be written. */
   record Delivery(
       String function,
       GenerateOptions options,
       StrategyResult result,
       SuitePlan plan,
-      OutputFolder folder,
-      Map<Integer, PathTest> paths) {
-    /** For a criterion with targets. */
-    public Delivery(
-        String function,
-        GenerateOptions options,
-        StrategyResult result,
-        SuitePlan plan,
-        OutputFolder folder) {
-      this(function, options, result, plan, folder, Map.of());
-    }
-  }
+      OutputFolder folder) {}
 
   /** Opens source files. */
   @FunctionalInterface

@@ -92,8 +92,7 @@ public final class ScriptedEngine implements UnitEngine {
     return new ContentHash().add(textHash()).toString();
   }
 
-  @Override
-  public String textHash() {
+  private String textHash() {
     return source.file().toString();
   }
 

@@ -2,6 +2,7 @@ package org.farkas.systems;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.spi.Search;
@@ -37,6 +38,11 @@ public final class TaoSystem {
                         folder ->
                             exports.computeIfAbsent(
                                 task.function().name(), name -> new ProgramExport(folder, name))));
-    return new Strategy("trees", List.of(search), Strategy.RandomUse.NEVER);
+    return new Strategy(
+        "trees",
+        List.of(search),
+        Strategy.RandomUse.NEVER,
+        Optional.empty(),
+        options.exportFolder().isPresent());
   }
 }

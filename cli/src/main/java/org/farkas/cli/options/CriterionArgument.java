@@ -33,6 +33,19 @@ public final class CriterionArgument {
     Criterion criterion =
         parse(settings.find(Options.CRITERION).orElse("mcdc"), settings.get(Options.POSTCONDITION));
     List<Requirement> required = RunOptions.requirements(settings);
+    for (Requirement each : required) {
+      if (ofPaths(each.criterion()) != ofPaths(settings)) {
+        throw bad(
+            "--require %s cannot be used with the criterion %s"
+                .formatted(each.criterion(), criterion.name()),
+            "only --require paths=100 goes with --criterion paths or k-paths=K");
+      }
+      if (ofPaths(settings) && each.percent().intValue() < 100) {
+        throw bad(
+            "--require paths must be 100, because the number of missing paths is unknown",
+            "write --require paths=100");
+      }
+    }
     if (required.isEmpty() || ofPaths(settings)) {
       return criterion;
     }

@@ -49,7 +49,7 @@ class PathsCommandTest extends CommandLineFixture {
 
   private List<JsonNode> lines(String function) throws IOException {
     List<JsonNode> lines = new ArrayList<>();
-    for (String line : Files.readAllLines(folder.resolve("out/" + function + "/paths.jsonl"))) {
+    for (String line : Files.readAllLines(functionFolder(function).resolve("paths.jsonl"))) {
       lines.add(new ObjectMapper().readTree(line));
     }
     return lines;
@@ -86,13 +86,14 @@ class PathsCommandTest extends CommandLineFixture {
       assertThat(line.get("oracle").asText())
           .isEqualTo(path.equals("4+") ? "inconclusive" : path.endsWith("11+") ? "fail" : "pass");
     }
-    String suite = Files.readString(folder.resolve("out/bump/tests/test_bump.c"));
+    String suite = suite("bump");
     assertThat(suite)
         .contains(
-            " *   Covers this path: 4-, 6, 7+, 8, 9, 10, 11+, 12, 13, 14, 15\n *   oracle: fail\n")
+            "/* Covers this path: 4-, 6, 7+, 8, 9, 10, 11+, 12, 13, 14, 15 */\n"
+                + "/* oracle: fail */\n")
         .containsPattern("expect_int\\(judge\\(.*, result, count_old\\), 0\\);")
         .containsPattern("expect_int\\(judge\\(.*, result, count_old\\), 1\\);")
-        .contains(" *   oracle: inconclusive\n")
+        .contains("/* oracle: inconclusive */\n")
         .doesNotContain("count_old), -1);");
   }
 
@@ -140,10 +141,11 @@ class PathsCommandTest extends CommandLineFixture {
     assertThat(result.get("tests")).hasSize(3);
     assertThat(result.at("/targets/total").asInt()).isEqualTo(16);
     assertThat(result.at("/targets/covered").asInt()).isEqualTo(16);
+    assertThat(result.at("/targets/notInSuite").asInt()).isEqualTo(13);
     assertThat(result.at("/targets/open").asInt()).isZero();
-    assertThat(Files.readString(folder.resolve("out/unit/tests/test_unit.c")))
-        .contains("path 1: 4+, 5", "path 2: 4+, 5", "path 3: 4+, 5")
-        .doesNotContain("one path");
+    assertThat(suite("unit"))
+        .contains("test_unit_path_1", "test_unit_path_2", "test_unit_path_3", "this path: 4+, 5")
+        .doesNotContain("one path", "test_unit_path_4");
   }
 
   @Test
@@ -163,8 +165,9 @@ class PathsCommandTest extends CommandLineFixture {
         .contains(
             "0 infeasible prefixes, 1 prefix cut at the iteration limit",
             "there are no other paths within the iteration limit");
-    assertThat(generate(text, "--function=unit", "--criterion=paths", "--budget=2s")).isEqualTo(1);
-    assertThat(errors.toString()).contains("the search for paths is incomplete");
+    assertThat(generate(text, "--function=unit", "--criterion=paths", "--budget=2s"))
+        .isEqualTo(ZERO_WITH_GAPS);
+    assertThat(notCovered(result("unit"))).containsExactly("further paths of unit taken open");
     assertThat(out.toString())
         .contains("there may be other paths:")
         .containsPattern("time ran out with (1 branch|\\d+ branches) left to try");
@@ -188,7 +191,7 @@ class PathsCommandTest extends CommandLineFixture {
             return 0;
         }
         """;
-    assertThat(generate(text, "--function=unit", "--criterion=paths")).isOne();
+    assertThat(generate(text, "--function=unit", "--criterion=paths")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(out.toString().replaceAll("\\s+", " "))
         .contains("there may be other paths", "assume: no-interrupts(unit), local-effects(hook)");
     String[] accepting = {
@@ -253,7 +256,7 @@ class PathsCommandTest extends CommandLineFixture {
     };
     assertThat(generate(text, options)).isZero();
     assertThat(out.toString()).contains("oracle: 2 tests pass, 0 fail, 0 inconclusive");
-    assertThat(Files.readString(folder.resolve("out/unit/tests/test_unit.c")))
+    assertThat(suite("unit"))
         .containsPattern("expect_int\\(judge\\(.*, total_old, spare_old, lone_old\\), [01]\\);");
     assertThat(errors.toString()).doesNotContain("left out");
   }
@@ -301,10 +304,10 @@ class PathsCommandTest extends CommandLineFixture {
   void whatWasKilledAtOnceIsResumed() throws IOException {
     String text = "int unit(int x) { return x > 0 ? 1 : x < -5; }\n";
     assertThat(generate(text, "--function=unit", "--criterion=paths")).isZero();
-    Path lines = folder.resolve("out/unit/paths.jsonl");
+    Path lines = functionFolder("unit").resolve("paths.jsonl");
     List<String> whole = Files.readAllLines(lines);
     // As it was before the first path: a line that is half there stands behind the checkpoint.
-    Path checkpoint = folder.resolve("out/unit/paths-resume.json");
+    Path checkpoint = functionFolder("unit").resolve("paths-resume.json");
     JsonNode state = new ObjectMapper().readTree(checkpoint.toFile());
     String key = state.get("key").asText();
     Files.writeString(checkpoint, new CheckpointJson(key, 0, Checkpoint.BEGINNING).write());
@@ -346,5 +349,88 @@ class PathsCommandTest extends CommandLineFixture {
           .doesNotContain("there are no other paths")
           .contains("-fno-strict-aliasing");
     }
+  }
+
+  private static final String TWO_FUNCTIONS =
+      """
+      int sign(int x)
+      {
+          if (x > 0) return 1;
+          return 0;
+      }
+      int both(int x, int y)
+      {
+          int sum = 0;
+          if (x > 3) sum += 1;
+          if (y > 5) sum += 2;
+          return sum;
+      }
+      """;
+
+  private int check() {
+    return farkas("check", "--out=" + results());
+  }
+
+  @Test
+  void aProjectKeepsOneTestForEachPathOfEachFunction() throws IOException {
+    assertThat(generate(TWO_FUNCTIONS, "--criterion=branch", "--library=off")).as(said()).isZero();
+    JsonNode before = result("both");
+    assertThat(generate(TWO_FUNCTIONS, "--criterion=paths", "--require=paths=100"))
+        .as(said())
+        .isZero();
+    assertThat(out.toString()).contains("sign\n  2 feasible paths", "both\n  4 feasible paths");
+    JsonNode result = result("both");
+    assertThat(result.at("/paths/feasible").asInt()).isEqualTo(6);
+    assertThat(result.at("/paths/functions/1/function").asText()).isEqualTo("both");
+    assertThat(result.at("/paths/functions/1/feasible").asInt()).isEqualTo(4);
+    assertThat(lines("sign")).hasSize(2);
+    assertThat(result.get("tests").findValuesAsText("id"))
+        .containsAll(before.get("tests").findValuesAsText("id"));
+    // Every new test takes a path that no committed one took.
+    for (JsonNode item : result.get("items")) {
+      assertThat(item.get("tests")).hasSize(1);
+    }
+    assertThat(result.get("tests"))
+        .filteredOn(test -> test.get("id").asText().contains("_path_"))
+        .isNotEmpty()
+        .allMatch(
+            test -> test.get("covers").size() == 1 && test.get("id").asText().contains("both"));
+    String suite = suite("both");
+    assertThat(generate(TWO_FUNCTIONS, "--seed=7")).as(said()).isZero();
+    assertThat(suite("both")).isEqualTo(suite);
+    assertThat(check()).as(said()).isZero();
+    assertThat(farkas("report", results().toString())).as(said()).isZero();
+  }
+
+  @Test
+  void theTestsOfPathsShowChangedBehaviourAndNewPaths() throws IOException {
+    assertThat(generate(TWO_FUNCTIONS, "--criterion=paths", "--require=paths=100")).isZero();
+    String suite = suite("both");
+    String changed = TWO_FUNCTIONS.replace("sum += 2", "sum += 4");
+    assertThat(generate(changed)).as(said()).isOne();
+    assertThat(out.toString()).contains("Changed behaviour", "test_both_path_");
+    assertThat(suite("both")).isEqualTo(suite);
+
+    String longer = TWO_FUNCTIONS.replace("    return 0;", "    return x == -777 ? 2 : 0;");
+    source(longer);
+    List<JsonNode> stored = lines("sign");
+    assertThat(check()).as(said()).isOne();
+    assertThat(said()).contains("--require paths=100 is not met (reached 85.71 %)");
+    assertThat(lines("sign")).isEqualTo(stored);
+    assertThat(generate(longer)).as(said()).isZero();
+    assertThat(result("sign").get("tests")).hasSize(7);
+    assertThat(check()).as(said()).isZero();
+  }
+
+  @Test
+  void aListThatMayLackPathsIsOpenAndFailsARequirement() throws IOException {
+    String text = "int unit(int *a, int *b) { *a = 1; *b = 2; return *a == 2 ? 1 : 0; }\n";
+    assertThat(generate(text, "--criterion=paths")).as(said()).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(notCovered(result("unit"))).containsExactly("further paths of unit taken open");
+    assertThat(generate(text, "--require=paths=100")).as(said()).isOne();
+    String[] sized = {"--external-aliases=forbidden", "--length=a=1", "--length=b=1"};
+    assertThat(generate(text, sized)).as(said()).isZero();
+    assertThat(check()).as(said()).isZero();
+    assertThat(generate(text, "--criterion=branch", "--forget=require")).as(said()).isZero();
   }
 }

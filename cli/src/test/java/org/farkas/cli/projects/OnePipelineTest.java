@@ -68,12 +68,13 @@ class OnePipelineTest extends ProjectFixture {
   }
 
   @Test
-  void pathsMeetNoRequirement() throws IOException {
+  void pathsMeetNoRequirementOfAnotherCriterion() throws IOException {
     Path source = file("a.c", GATE);
 
     assertThat(run(source, "--all", "--criterion=paths", "--require=mcdc=100")).isEqualTo(2);
 
-    assertThat(errors.toString()).contains("--require cannot be used with a path criterion");
+    assertThat(errors.toString())
+        .contains("--require mcdc cannot be used with the criterion paths");
   }
 
   @Test

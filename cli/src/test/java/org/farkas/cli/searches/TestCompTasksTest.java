@@ -40,12 +40,12 @@ class TestCompTasksTest extends CommandLineFixture {
 
   /** The archive's texts by name; each is also delivered as a file. */
   private Map<String, String> archive() throws IOException {
-    Path tests = results().resolve("main/tests");
+    Path tests = functionFolder("main");
     Map<String, String> texts = new TreeMap<>();
     try (ZipFile zip = new ZipFile(tests.resolve("test-suite.zip").toFile())) {
       for (ZipEntry entry : zip.stream().toList()) {
         String text = new String(zip.getInputStream(entry).readAllBytes(), UTF_8);
-        assertThat(tests.resolve(Path.of(entry.getName()).getFileName())).hasContent(text);
+        assertThat(tests.resolve(entry.getName())).hasContent(text);
         texts.put(entry.getName(), text);
       }
     }

@@ -60,7 +60,7 @@ class TestCompTest extends CommandLineFixture {
   private static final Pattern INPUT = Pattern.compile("<input type=\"(.*?)\">(.*?)</input>");
 
   private List<Path> tests(String unit) throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve("out").resolve(unit).resolve("tests"))) {
+    try (Stream<Path> files = Files.list(functionFolder(unit).resolve("test-suite"))) {
       return files.sorted().toList();
     }
   }
@@ -148,7 +148,7 @@ class TestCompTest extends CommandLineFixture {
     assertThat(words(printed()))
         .contains("large", "small", "tiny", "negative", "error")
         .doesNotContain("behind");
-    assertThat(Files.readString(folder.resolve("out/main/tests/metadata.xml")))
+    assertThat(Files.readString(functionFolder("main").resolve("test-suite/metadata.xml")))
         .contains("<programhash>" + ContentHash.ofBytes(source.getBytes()) + "</programhash>")
         .contains("FQL(COVER EDGES(@DECISIONEDGE))")
         .contains("<entryfunction>main</entryfunction>");
@@ -181,7 +181,8 @@ class TestCompTest extends CommandLineFixture {
     assertThat(said())
         .contains("4 of 5 targets covered", "1 infeasible")
         .contains("unit.c:14:7: `x == -5` true");
-    assertThat(Files.readString(folder.resolve("out/main/tests/test_main.c")))
+    assertThat(results().resolve("tests/test_unit.h"))
+        .content()
         .contains("__VERIFIER_assume(): it ends the test if its argument is zero.");
   }
 
@@ -221,7 +222,28 @@ class TestCompTest extends CommandLineFixture {
     assertThat(said())
         .contains("inputs-not-for-test-comp")
         .contains("'x' does not come from a call of __VERIFIER_nondet_...");
-    assertThat(tests("half").stream().map(each -> each.getFileName().toString()))
-        .containsExactly("inputs.json");
+    assertThat(functionFolder("half")).isDirectoryNotContaining("glob:**/test-suite*");
+  }
+
+  @Test
+  void theSuiteIsForMainAndLaterRunsKeepItWhole() throws Exception {
+    String source =
+        DECLARATIONS
+            + """
+            void say(int x) { if (x == 4711) puts("rare"); else puts("common"); }
+            int main(void) { say(__VERIFIER_nondet_int()); return 0; }
+            """;
+    // A direct test of say() must not stand for one that enters through main().
+    assertThat(generate(source, "--function=say")).as(said()).isZero();
+    for (int run = 0; run < 2; run++) {
+      assertThat(generate(source, "--framework=test-comp")).as(said()).isZero();
+      assertThat(printed()).containsExactlyInAnyOrder("rare\n", "common\n");
+      assertThat(out.toString()).contains("modules/unit/main/test-suite.zip");
+      Files.delete(tests("main").getLast());
+    }
+    assertThat(suite("main")).contains("test_say", "test_main");
+    assertThat(farkas("check", "--out=" + results())).as(said()).isZero();
+    source(source.replace("return 0", "return 1"));
+    assertThat(farkas("check", "--out=" + results())).as(said()).isOne();
   }
 }

@@ -95,11 +95,27 @@ class TreeStrategyTest extends CommandLineFixture {
   }
 
   @Test
-  void aProjectRunExportsNoPrograms() throws IOException {
-    assertThat(generate(SQUARE, "--strategy=trees", "--export-lp=" + folder.resolve("programs")))
-        .as(said())
-        .isEqualTo(2);
-    assertThat(said()).contains("--export-lp", "no-function-chosen");
+  void eachRunOfAProjectExportsTheProgramsOfEachFile() throws IOException {
+    Path sources = Files.createDirectories(folder.resolve("src"));
+    for (String file : List.of("a.c", "b.c")) {
+      Files.writeString(sources.resolve(file), "int unit(int x) { return x > 3 ? 1 : 2; }\n");
+    }
+    Path programs = folder.resolve("programs");
+    for (int run = 0; run < 2; run++) {
+      int code =
+          farkas(
+              "generate",
+              sources.toString(),
+              "--out=" + results(),
+              "--strategy=trees",
+              "--export-lp=" + programs);
+      assertThat(code).as(said()).isZero();
+      for (String file : List.of("a.c", "b.c")) {
+        Path index = programs.resolve(file).resolve("unit/trees.csv");
+        assertThat(index).content().contains("solved");
+        Files.delete(index);
+      }
+    }
   }
 
   @Test

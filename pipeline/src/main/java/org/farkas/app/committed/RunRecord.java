@@ -80,6 +80,10 @@ public record RunRecord(
           Options.INSTALL,
           Options.STRICT_CHECKS);
 
+  /** Options that say which paths there are, and which get tests. They go with their criterion. */
+  private static final List<Option<?>> OF_PATHS =
+      List.of(Options.EXTERNAL_ALIASES, Options.KEPT_TESTS, Options.ORACLE);
+
   /** Whether later runs apply a value. Maven's goal {@code check} does not install for one run. */
   static boolean isCommitted(Setting setting) {
     Option<?> option = setting.option();
@@ -87,6 +91,7 @@ public record RunRecord(
       return setting.text().equals("true");
     }
     return OF_SUITES.contains(option)
+        || OF_PATHS.contains(option)
         || option.group() == Option.Group.INPUTS
         || (option.equals(Options.BUILD) && !isCommand(setting));
   }
@@ -253,9 +258,14 @@ public record RunRecord(
 
   private static Map<String, List<String>> notReplaced(
       Map<String, List<String>> earlier, Map<String, List<String>> later) {
+    String criterion = Options.CRITERION.name();
+    boolean otherCriterion =
+        later.containsKey(criterion) && !later.get(criterion).equals(earlier.get(criterion));
     return keeping(
         earlier,
-        (name, text) -> values(later, name).noneMatch(other -> replaces(name, other, text)));
+        (name, text) ->
+            !(otherCriterion && OF_PATHS.stream().anyMatch(it -> it.name().equals(name)))
+                && values(later, name).noneMatch(other -> replaces(name, other, text)));
   }
 
   /** The later options, and the earlier ones that they do not replace. */

@@ -161,8 +161,12 @@ final class CoverageReader {
           "%s: %d more paths are only in paths.jsonl, and are not counted here."
               .formatted(unit.name(), unlisted));
     }
-    for (JsonNode each : unit.get("paths").path("incompleteBecause")) {
-      warnings.add("%s may have more paths: %s".formatted(unit.name(), each.asText()));
+    JsonNode paths = unit.get("paths");
+    for (JsonNode own : paths.has("functions") ? paths.get("functions") : List.of(paths)) {
+      String name = own.path("function").asText(unit.name());
+      for (JsonNode each : own.path("incompleteBecause")) {
+        warnings.add("%s may have more paths: %s".formatted(name, each.asText()));
+      }
     }
   }
 

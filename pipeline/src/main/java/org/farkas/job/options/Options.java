@@ -407,7 +407,9 @@ public final class Options {
                   + " count as repeats (repeatable).");
   public static final Option<Path> EXPORT_LP =
       declare("export-lp", "DIR", Values::path, TREES, PATH, C)
-          .help("Write each integer program to DIR/FUNCTION, in the LP format of CPLEX.");
+          .help(
+              "Write each integer program to DIR/FUNCTION, in the LP format of CPLEX.",
+              "For a folder of sources, it is DIR/FILE/FUNCTION.");
 
   public static final Option<String> ALGORITHM =
       text("algorithm", "NAME", EVOLVE, C, ONLY_DYNAMOSA)
@@ -454,7 +456,7 @@ public final class Options {
   public static final Option<Integer> KEPT_TESTS =
       number("kept-tests", "N", ENUMERATION, C, NOT_CPP, new Default("1000"))
           .help(
-              "The maximum number of tests in the suite (default: 1000).",
+              "The maximum number of tests for the paths of a function (default: 1000).",
               "paths.jsonl has all tests.");
   public static final Option<Boolean> RESUME =
       toggle("resume", ENUMERATION, COMMAND_LINE, C, NOT_CPP)

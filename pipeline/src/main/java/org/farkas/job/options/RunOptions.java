@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.PathsCriterion;
 import org.farkas.criteria.catalog.Criteria;
 import org.farkas.criteria.catalog.ExceptionsCriterion;
 import org.farkas.criteria.catalog.MutationCriterion;
@@ -104,7 +105,8 @@ public final class RunOptions {
   private static Requirement requirement(Option<String> option, String text) {
     Matcher parts = REQUIREMENT.matcher(text);
     List<String> known =
-        Stream.concat(criterionNames(), Stream.of(ExceptionsCriterion.NAME)).toList();
+        Stream.concat(criterionNames(), Stream.of(PathsCriterion.NAME, ExceptionsCriterion.NAME))
+            .toList();
     if (!parts.matches()
         || !known.contains(parts.group(1))
         || Double.parseDouble(parts.group(2)) > 100) {

@@ -36,6 +36,7 @@ public record OutputLayout(Path folder) implements OwnedFiles.Evidence {
       Pattern.compile(
           "modules/[^/]+/([^/]+/)?("
               + RESULTS
+              + "|paths\\.jsonl|paths-resume\\.json|test-suite(\\.zip|/\\w+\\.xml)"
               + ")|existing/(build|tests)\\.log|scenarios/[^/]+(\\.jsonl|_findings\\.json)");
 
   /** These files of a project are copies or have no comments, so they carry no signature. */

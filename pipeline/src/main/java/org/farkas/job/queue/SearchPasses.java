@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
@@ -127,6 +129,29 @@ public final class SearchPasses {
       sweep(helpers, true);
     }
     search(Stream.concat(entryPoints.stream(), helpers.stream()).toList(), false);
+  }
+
+  /**
+   * Gives each unit a single search, which cannot be split into passes. It gets the unit's fixed
+   * budget, or else an equal part of the time that is left.
+   */
+  public <U extends Unit> void once(List<U> units, BiConsumer<U, Budget> search) {
+    if (units.isEmpty()) {
+      return;
+    }
+    AtomicLong left = new AtomicLong(file.queue.searchShare(file));
+    AtomicInteger waiting = new AtomicInteger(units.size());
+    file.swept();
+    file.forEach(
+        Rank.SEARCH,
+        units,
+        unit -> {
+          long part = Math.min(left.get() / waiting.getAndDecrement(), account.searchMillis(true));
+          long fair = Math.max(LEAST_MILLIS, part);
+          long wished = unit.fixedMillis().orElse(fair);
+          long millis = file.queue.isLimited() ? Math.min(wished, fair) : wished;
+          left.addAndGet(-timed(millis, budget -> search.accept(unit, budget)));
+        });
   }
 
   /**

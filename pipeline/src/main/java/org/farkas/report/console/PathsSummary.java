@@ -19,11 +19,10 @@ final class PathsSummary {
     this.style = style;
   }
 
-  static String of(
-      Report.Header header, Report.Paths paths, Report.Enumeration found, Style style) {
+  static String of(Report.Paths paths, Report.Enumeration found, Style style) {
     PathsSummary summary = new PathsSummary(paths, found, style);
     summary.counts();
-    summary.completeness(header.precondition());
+    summary.completeness(found.precondition());
     summary.effort();
     summary.oracle();
     summary.worst();

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -77,6 +76,7 @@ public final class Summary {
               .formatted(header.volatileReads() == 1 ? "read" : header.volatileReads() + " reads"));
     }
     totals();
+    countedPaths();
     assumed();
     perCriterion();
     refinement();
@@ -172,9 +172,14 @@ public final class Summary {
   }
 
   private void totals() {
-    Optional<Report.Enumeration> enumeration = report.paths().flatMap(Report.Paths::enumeration);
-    if (enumeration.isPresent()) {
-      out.append(PathsSummary.of(report.header(), report.paths().get(), enumeration.get(), style));
+    if (report.paths().stream().anyMatch(it -> it.enumeration().isPresent())) {
+      for (Report.Paths paths : report.paths()) {
+        if (isOneOfSeveral(paths)) {
+          line("");
+          line(style.bold(paths.function()));
+        }
+        out.append(PathsSummary.of(paths, paths.enumeration().orElseThrow(), style));
+      }
       notInSuite(report.totals());
       return;
     }
@@ -217,16 +222,25 @@ public final class Summary {
               .formatted(Phrases.count(nativeOnly, "test is", "tests are")));
     }
     InstrumentedTests.told(report).ifPresent(text -> out.append(style.wrap(text, "  ", "      ")));
-    report
-        .paths()
-        .ifPresent(
-            paths ->
-                line(
-                    "  paths: %d feasible, %d infeasible%s"
-                        .formatted(
-                            paths.feasible(),
-                            paths.infeasible(),
-                            paths.complete() ? ", all found" : ", not all found")));
+  }
+
+  private void countedPaths() {
+    for (Report.Paths paths : report.paths()) {
+      if (paths.enumeration().isEmpty()) {
+        line(
+            "  paths%s: %d feasible, %d infeasible%s"
+                .formatted(
+                    isOneOfSeveral(paths) ? " of " + report.header().shown(paths.function()) : "",
+                    paths.feasible(),
+                    paths.infeasible(),
+                    paths.complete() ? ", all found" : ", not all found"));
+      }
+    }
+  }
+
+  /** Whether the first line of the summary leaves open whose paths these are. */
+  private boolean isOneOfSeveral(Report.Paths paths) {
+    return report.paths().size() > 1 || !paths.function().equals(report.header().function());
   }
 
   private void notInSuite(Totals totals) {

@@ -278,19 +278,32 @@ public final class ResultJson {
     json.writeEndObject();
   }
 
-  private void paths(Optional<Report.Paths> paths) throws IOException {
-    if (paths.isEmpty()) {
+  /** Several functions have their sums in the place of the figures of one. */
+  private void paths(List<Report.Paths> all) throws IOException {
+    if (all.isEmpty()) {
       json.writeNullField("paths");
       return;
     }
     json.writeObjectFieldStart("paths");
-    json.writeNumberField("feasible", paths.get().feasible());
-    json.writeNumberField("infeasible", paths.get().infeasible());
-    json.writeBooleanField("complete", paths.get().complete());
-    if (paths.get().enumeration().isPresent()) {
-      enumeration(paths.get().enumeration().get());
+    if (all.size() == 1) {
+      pathsOfFunction(all.getFirst());
+    } else {
+      json.writeNumberField("feasible", all.stream().mapToLong(Report.Paths::feasible).sum());
+      json.writeNumberField("infeasible", all.stream().mapToLong(Report.Paths::infeasible).sum());
+      json.writeBooleanField("complete", all.stream().allMatch(Report.Paths::complete));
+      JsonText.objects(json, "functions", all, this::pathsOfFunction);
     }
     json.writeEndObject();
+  }
+
+  private void pathsOfFunction(Report.Paths paths) throws IOException {
+    json.writeStringField("function", paths.function());
+    json.writeNumberField("feasible", paths.feasible());
+    json.writeNumberField("infeasible", paths.infeasible());
+    json.writeBooleanField("complete", paths.complete());
+    if (paths.enumeration().isPresent()) {
+      enumeration(paths.enumeration().get());
+    }
   }
 
   private void enumeration(Report.Enumeration found) throws IOException {

@@ -11,16 +11,10 @@ import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.delivery.FrameworkSuite;
 import org.farkas.app.delivery.SuiteOrder;
-import org.farkas.app.delivery.SuiteOutput;
-import org.farkas.app.delivery.TestCompSuite;
 import org.farkas.app.delivery.TestDelivery;
 import org.farkas.app.delivery.TriedSuite;
 import org.farkas.app.search.PreparedUnits;
 import org.farkas.cfg.PointerNumbers;
-import org.farkas.criteria.Criterion;
-import org.farkas.emit.frameworks.PlainCpp;
-import org.farkas.emit.frameworks.SuiteFormat;
-import org.farkas.emit.frameworks.TestComp;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
@@ -91,7 +85,7 @@ final class CSuiteWriter implements SuiteWriter {
 
     return new TestDelivery(
             program,
-            options.format().map(format -> output(format, options.criterion())),
+            output(options),
             engine.replaySource().endingStubs(),
             inputs -> engine.observe(inputs, MAX_OBSERVED_INSTRUCTIONS),
             compilers,
@@ -108,15 +102,14 @@ final class CSuiteWriter implements SuiteWriter {
 
   @Override
   public Optional<String> remark(GenerateOptions options) {
-    return options.format().flatMap(each -> output(each, options.criterion()).remark());
+    return output(options).flatMap(FrameworkSuite::remark);
   }
 
-  private SuiteOutput output(SuiteFormat format, Criterion criterion) {
-    return switch (format) {
-      case TestFramework framework -> suite(framework);
-      case PlainCpp _ -> throw new IllegalArgumentException("not a format of C");
-      case TestComp testComp -> new TestCompSuite(testComp, criterion.name());
-    };
+  private Optional<FrameworkSuite> output(GenerateOptions options) {
+    return options
+        .format()
+        .filter(TestFramework.class::isInstance)
+        .map(it -> suite((TestFramework) it));
   }
 
   private FrameworkSuite suite(TestFramework framework) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
@@ -26,7 +27,6 @@ import org.farkas.app.config.InputHints;
 import org.farkas.app.delivery.BuildFile;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.SuiteOrder;
-import org.farkas.app.delivery.TestCompArchive;
 import org.farkas.app.delivery.TriedSuite;
 import org.farkas.app.search.AnyStateSearch;
 import org.farkas.app.search.PreparedUnits;
@@ -38,13 +38,13 @@ import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.farkas.certificate.Certificate;
 import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.emit.confine.Confinement;
-import org.farkas.emit.frameworks.TestComp;
 import org.farkas.exec.library.Surroundings;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
@@ -340,15 +340,19 @@ public final class ClangEngine implements UnitEngine {
     return othersHash;
   }
 
-  @Override
-  public String textHash() {
+  /** A hash of the file with all that it includes, after a change of how it names its files. */
+  public String textHash(UnaryOperator<String> naming) {
     StringBuilder hash =
         new StringBuilder(
             ContentHash.ofBytes(
-                CallSequence.unmarked(text(program.instrumentedFile()))
+                naming
+                    .apply(CallSequence.unmarked(text(program.instrumentedFile())))
                     .getBytes(StandardCharsets.ISO_8859_1)));
-    program.companions().forEach(each -> hash.append(StoredSuite.hashOf(each.instrumentedFile())));
-    return hash.append(program.clangFlags()).toString();
+    for (Program.Companion each : program.companions()) {
+      String text = ProjectFiles.text(each.instrumentedFile(), StandardCharsets.ISO_8859_1);
+      hash.append(ContentHash.ofBytes(naming.apply(text).getBytes(StandardCharsets.ISO_8859_1)));
+    }
+    return hash.toString();
   }
 
   @Override
@@ -621,9 +625,7 @@ public final class ClangEngine implements UnitEngine {
       files.add(InputsFile.of(delivery, this, programs.remarks(), paths));
       files.addAll(programs.files());
       suite.build().map(BuildFile::of).ifPresent(files::add);
-      if (delivery.options().format().filter(TestComp.class::isInstance).isPresent()) {
-        TestCompArchive.of(programs.files()).ifPresent(files::add);
-      } else if (!programs.files().isEmpty()) {
+      if (!programs.files().isEmpty()) {
         files.add(OutputFile.text("tests/" + Confinement.SOURCE, Confinement.text(), false));
       }
       return programs.withFiles(files);

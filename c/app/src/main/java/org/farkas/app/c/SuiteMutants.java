@@ -88,7 +88,8 @@ final class SuiteMutants {
         };
     return new TriedSuite(
         new Delivered(delivered.files(), delivered.remarks(), delivered.problem(), run),
-        suite.build());
+        suite.build(),
+        suite.tried());
   }
 
   private boolean isPlain(TriedSuite suite, GenerateOptions options) {
@@ -97,7 +98,7 @@ final class SuiteMutants {
             .build()
             .filter(each -> each.libraries().containsAll(CppProgram.GOOGLE_TEST))
             .isEmpty()
-        : options.format().isEmpty();
+        : options.format().isEmpty() || options.testComp();
   }
 
   private Map<Integer, MutantRun> run(SuiteOrder order, TriedSuite plain, Subject.Unit unit)

@@ -43,7 +43,7 @@ final class CSuiteTrials {
 
   private final TestStates tests;
   private final TrialSource source;
-  private final Optional<SuiteOutput> output;
+  private final Optional<FrameworkSuite> output;
   private final Set<String> definitions = new HashSet<>();
   private final Budget repairs;
   private EmissionRequest whole;
@@ -67,7 +67,7 @@ final class CSuiteTrials {
       EmissionRequest whole,
       TestStates tests,
       TrialSource source,
-      Optional<SuiteOutput> output,
+      Optional<FrameworkSuite> output,
       Budget repairs) {
     this.repairs = repairs;
     this.whole = whole;
@@ -174,11 +174,12 @@ final class CSuiteTrials {
   }
 
   private Attempt inTheirForm(Set<String> chosen, Set<String> omitted) {
-    if (untried && !chosen.isEmpty() && output.orElse(null) instanceof FrameworkSuite framework) {
+    if (untried && !chosen.isEmpty() && output.isPresent()) {
       untried = false;
       Optional<Attempt> passed =
-          framework.atOnce(
-              request(tests.among(chosen), omitted), source.suitedTo(whole.compilers()));
+          output
+              .get()
+              .atOnce(request(tests.among(chosen), omitted), source.suitedTo(whole.compilers()));
       if (passed.isPresent()) {
         return passed.get();
       }
@@ -190,9 +191,9 @@ final class CSuiteTrials {
     if (output.isEmpty() || plain instanceof Attempt.Failed) {
       return plain;
     }
-    List<EmissionTest> withFindings =
-        tests.matching(it -> it.finding().isPresent() || chosen.contains(SuiteParts.test(it)));
-    return output.get().of(request(withFindings, omitted), source.suitedTo(whole.compilers()));
+    return output
+        .get()
+        .of(request(tests.among(chosen), omitted), source.suitedTo(whole.compilers()));
   }
 
   /** Tries tests of one kind as a plain program. */

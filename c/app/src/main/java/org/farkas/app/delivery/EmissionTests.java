@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.app.UnitEngine;
@@ -29,13 +30,21 @@ final class EmissionTests {
 
   private EmissionTests() {}
 
-  /** The tests of a module. They name no line, so that they stay the same when code moves. */
-  static List<EmissionTest> ofModule(StrategyResult result, SuitePlan plan) {
+  /**
+   * The tests of a module. Only those of paths name lines, which go out of date when code moves.
+   */
+  static List<EmissionTest> ofModule(
+      StrategyResult result,
+      SuitePlan plan,
+      Function<InputVector, Optional<UnitEngine.PathTest>> paths) {
     List<EmissionTest> tests = new ArrayList<>();
     for (SuitePlan.PlannedTest planned : plan.tests()) {
       Candidate candidate = result.candidates().get(planned.test());
-      List<String> comments = planned.mutant().map(each -> failsIf(each, "")).stream().toList();
-      EmissionTest test =
+      Optional<UnitEngine.PathTest> path = paths.apply(candidate.inputs());
+      List<String> comments =
+          path.map(UnitEngine.PathTest::comments)
+              .orElse(planned.mutant().map(each -> failsIf(each, "")).stream().toList());
+      EmissionTest plain =
           EmissionTest.of(
                   id(planned.name()),
                   planned.title(),
@@ -43,6 +52,8 @@ final class EmissionTests {
                   candidate.run(),
                   comments)
               .skipping(Masks.of(candidate.unknown()));
+      EmissionTest test =
+          path.flatMap(UnitEngine.PathTest::conclusive).map(plain::judged).orElse(plain);
       tests.add(
           candidate.fault().map(fault -> test.showing(withoutPlaces(fault.text()))).orElse(test));
     }
@@ -70,19 +81,15 @@ final class EmissionTests {
     List<EmissionTest> tests = new ArrayList<>();
     for (SuitePlan.PlannedTest planned : delivery.plan().tests()) {
       Candidate candidate = Objects.requireNonNull(candidates.get(planned.test()));
-      Optional<UnitEngine.PathTest> path =
-          Optional.ofNullable(delivery.paths().get(planned.test()));
+
       EmissionTest test =
           EmissionTest.of(
               id(planned.name()),
-              path.map(UnitEngine.PathTest::title).orElse(planned.title())
-                  + candidate.fault().map(what -> ", then: " + what.text()).orElse(""),
+              planned.title() + candidate.fault().map(what -> ", then: " + what.text()).orElse(""),
               candidate.inputs(),
               candidate.run(),
-              path.map(UnitEngine.PathTest::comments).orElse(justification(planned)));
-      EmissionTest judged =
-          path.flatMap(UnitEngine.PathTest::conclusive).map(test::judged).orElse(test);
-      EmissionTest masked = judged.skipping(Masks.of(candidate.unknown()));
+              justification(planned));
+      EmissionTest masked = test.skipping(Masks.of(candidate.unknown()));
       tests.add(candidate.fault().map(RunFault::text).map(masked::showing).orElse(masked));
     }
     for (int i = 0; i < delivery.result().findings().size(); i++) {

@@ -20,9 +20,8 @@ import org.farkas.replay.trial.TrialSource;
  *
  * @param library empty if it is not installed here; then nothing is tried with it
  */
-public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary> library)
-    implements SuiteOutput {
-  @Override
+public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary> library) {
+  /** What is to be known before a run. */
   public Optional<String> remark() {
     return library.isPresent() ? Optional.empty() : Optional.of(notTried());
   }
@@ -32,8 +31,8 @@ public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary>
         .formatted(framework.title(), framework.howToGet());
   }
 
-  @Override
-  public Attempt of(EmissionRequest all, TrialSource source) {
+  /** The files of the tests, tried as far as that is possible here. */
+  Attempt of(EmissionRequest all, TrialSource source) {
     return of(all, source, false);
   }
 

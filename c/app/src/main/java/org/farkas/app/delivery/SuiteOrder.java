@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.UnitEngine;
@@ -21,6 +22,7 @@ import org.farkas.search.StrategyResult;
 import org.farkas.source.SourceModel;
 import org.farkas.source.language.Language;
 import org.farkas.source.marks.Postcondition;
+import org.farkas.testcase.InputVector;
 import org.farkas.testcase.OracleBinding;
 import org.jspecify.annotations.NullMarked;
 
@@ -88,9 +90,11 @@ public record SuiteOrder(
       Path folder,
       StrategyResult result,
       SuitePlan plan,
+      Function<InputVector, Optional<UnitEngine.PathTest>> paths,
       Program program,
       Path root) {
-    return ofModule(module, folder, EmissionTests.ofModule(result, plan), plan, program, root);
+    return ofModule(
+        module, folder, EmissionTests.ofModule(result, plan, paths), plan, program, root);
   }
 
   /** The same for tests that have their titles. */

@@ -49,7 +49,7 @@ import org.farkas.testcase.InputVector;
  */
 public record TestDelivery(
     Program program,
-    Optional<SuiteOutput> output,
+    Optional<FrameworkSuite> output,
     Set<String> endingStubs,
     Function<InputVector, Observation> observer,
     AtomicReference<SuiteCompilers> compilers,
@@ -143,6 +143,8 @@ public record TestDelivery(
     compilers.set(trials.request().compilers());
     warnings.set(trials.request().quiet().ofEverySuite());
 
+    List<EmissionTest> passed =
+        tests.matching(test -> !regular.leftOut().containsKey(SuiteParts.test(test)));
     List<OutputFile> files = new ArrayList<>();
     for (SuiteReduction.Result part : List.of(regular, findings)) {
       part.leftOut().forEach(tests::lose);
@@ -172,14 +174,13 @@ public record TestDelivery(
       }
     }
     Optional<SuiteBuild.Redirected> onBoards = redirected;
-    Optional<TestFramework> framework =
-        output
-            .filter(FrameworkSuite.class::isInstance)
-            .map(it -> ((FrameworkSuite) it).framework());
+    Optional<TestFramework> framework = output.map(FrameworkSuite::framework);
     return TriedSuite.of(
-        new Delivered(files, tests.remarks(order.plan()), regular.problem()),
-        names ->
-            SuiteBuild.of(request, onBoards, names, framework, folder).with(program.toolchain()));
+            new Delivered(files, tests.remarks(order.plan()), regular.problem()),
+            names ->
+                SuiteBuild.of(request, onBoards, names, framework, folder)
+                    .with(program.toolchain()))
+        .with(request.of(passed, Set.of()));
   }
 
   /** Functions that others see, but that need not be defined for them (C11 6.7.4p7). */

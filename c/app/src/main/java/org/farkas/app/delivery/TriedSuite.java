@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.farkas.emit.request.EmissionRequest;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.replay.trial.SuiteBuild;
@@ -13,9 +14,19 @@ import org.jspecify.annotations.NullMarked;
  * A suite that was written and tried with the compilers.
  *
  * @param build empty if no test program was written
+ * @param tried for C, the tests that the trials have left, also those that fault or do not end
  */
 @NullMarked
-public record TriedSuite(Delivered delivered, Optional<SuiteBuild> build) {
+public record TriedSuite(
+    Delivered delivered, Optional<SuiteBuild> build, Optional<EmissionRequest> tried) {
+  public TriedSuite(Delivered delivered, Optional<SuiteBuild> build) {
+    this(delivered, build, Optional.empty());
+  }
+
+  TriedSuite with(EmissionRequest request) {
+    return new TriedSuite(delivered, build, Optional.of(request));
+  }
+
   /**
    * Adds the build of the suite's files, if it has any.
    *

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -40,14 +41,15 @@ final class PathsFile implements PathSink, AutoCloseable {
   private final OutputStream out;
   private long bytes;
 
-  private PathsFile(OutputFolder folder, String key, boolean resume) throws IOException {
+  private PathsFile(OutputFolder folder, String key, Predicate<String> matches, boolean resume)
+      throws IOException {
     this.key = key;
     this.folder = folder;
     this.file = folder.reserve(NAME);
     this.checkpoint = folder.path().resolve(CHECKPOINT);
     boolean continued = resume && (Files.exists(checkpoint) || Files.exists(file));
     if (continued) {
-      CheckpointJson read = read();
+      CheckpointJson read = read(matches);
       bytes = read.bytes();
       earlier = Optional.of(new EarlierPaths(read.checkpoint(), this::readLines));
       try (var channel = Files.newByteChannel(file, StandardOpenOption.WRITE)) {
@@ -79,18 +81,20 @@ final class PathsFile implements PathSink, AutoCloseable {
    * Opens the file of an enumeration.
    *
    * @param key what the enumeration belongs to
+   * @param matches whether the key of an earlier one means the same
    * @param resume whether to go on with an earlier one; if nothing is there, it begins
    * @throws DiagnosticException if what is there is of another enumeration
    */
-  static PathsFile open(OutputFolder folder, String key, boolean resume) {
+  static PathsFile open(
+      OutputFolder folder, String key, Predicate<String> matches, boolean resume) {
     try {
-      return new PathsFile(folder, key, resume);
+      return new PathsFile(folder, key, matches, resume);
     } catch (IOException e) {
       throw failed(folder.path().resolve(NAME), e);
     }
   }
 
-  private CheckpointJson read() throws IOException {
+  private CheckpointJson read(Predicate<String> matches) throws IOException {
     if (!Files.exists(checkpoint) || !Files.exists(file)) {
       throw cannotResume("there is no interrupted enumeration in " + file.getParent());
     }
@@ -100,7 +104,7 @@ final class PathsFile implements PathSink, AutoCloseable {
     } catch (IllegalArgumentException e) {
       throw cannotResume("%s is damaged: %s".formatted(checkpoint, e.getMessage()));
     }
-    if (!read.key().equals(key)) {
+    if (!matches.test(read.key())) {
       throw cannotResume(
           "the interrupted enumeration in %s used another source or other options"
               .formatted(file.getParent()));

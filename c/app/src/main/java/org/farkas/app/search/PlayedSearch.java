@@ -7,7 +7,6 @@ import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Verdict;
-import org.farkas.emit.frameworks.TestComp;
 import org.farkas.model.OpenReason;
 import org.farkas.model.RunEnd;
 import org.farkas.schedule.Progress;
@@ -98,8 +97,6 @@ public final class PlayedSearch {
   }
 
   static boolean mayPlay(GenerateOptions options) {
-    return options.paths().isEmpty()
-        && !options.countPaths()
-        && options.format().filter(TestComp.class::isInstance).isEmpty();
+    return options.paths().isEmpty() && !options.countPaths() && !options.testComp();
   }
 }

@@ -114,7 +114,10 @@ public final class UnitSearches {
         result,
         result
             .paths()
-            .map(p -> Report.Paths.counted(p.feasible(), p.infeasible(), result.complete())));
+            .map(
+                p ->
+                    Report.Paths.counted(
+                        task.function(), p.feasible(), p.infeasible(), result.complete())));
   }
 
   /** Simplifies what earlier tasks have found. */

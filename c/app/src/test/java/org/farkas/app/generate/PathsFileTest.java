@@ -12,8 +12,13 @@ class PathsFileTest {
 
   @Test
   void anEnumerationCanBeResumedFromItsFirstMomentOn() {
-    PathsFile.open(new OutputFolder(folder, "", true), "key", false); // and the process is killed
-    try (PathsFile resumed = PathsFile.open(new OutputFolder(folder, "", true), "key", true)) {
+    PathsFile.open(
+        new OutputFolder(folder, "", true),
+        "key",
+        "key"::equals,
+        false); // and the process is killed
+    try (PathsFile resumed =
+        PathsFile.open(new OutputFolder(folder, "", true), "key", "key"::equals, true)) {
       assertThat(resumed.earlier().orElseThrow().checkpoint().last()).isEmpty();
     }
   }

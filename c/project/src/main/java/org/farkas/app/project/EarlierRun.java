@@ -120,6 +120,7 @@ final class EarlierRun {
     return stored.filter(
         state ->
             !options.hasSeeds()
+                && !options.hasExtraResults()
                 && !options.general().isFiltered()
                 && !project.options.onlyMeasures()
                 && hasPassed()

@@ -22,6 +22,7 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.json.RecordJson;
+import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFolder;
@@ -127,6 +128,11 @@ public record ModuleTask(
     ReadTask program = opened.program();
     ClangEngine engine = opened.engine();
     ModuleOptions options = optionsOf(opened, given, layout);
+    if (options.general().paths().isPresent()
+        && !engine.source().language().has(Language.Trait.PATH_CRITERIA)) {
+      throw ClangFlags.notForCpp(
+          "paths are not supported for C++", "use another criterion, such as branch or mcdc");
+    }
     ChosenFunctions chosen =
         ChosenFunctions.of(engine, options.general().functions(), options::scopeOf, functions);
     new ContractCheck(engine.source(), options.general(), options.sections())

@@ -80,6 +80,7 @@ record StubFallback(
     Outcome same = new Outcome(first, List.of());
     if (linked.callees() != Callees.AUTO
         || program.link().files().isEmpty()
+        || options.hasExtraResults()
         || first.blocked()
         || committed) {
       return same;

@@ -16,12 +16,26 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param name the value of {@code --strategy}, also written to the result
  * @param paths its own search for the path criteria; if empty, they use symbolic execution
+ * @param exports whether its searches write files for the user, so that none may be skipped
  */
 @NullMarked
 public record Strategy(
-    String name, List<Search.Factory> searches, RandomUse random, Optional<PathEnumerator> paths) {
+    String name,
+    List<Search.Factory> searches,
+    RandomUse random,
+    Optional<PathEnumerator> paths,
+    boolean exports) {
   public Strategy {
     searches = List.copyOf(searches);
+  }
+
+  /** A strategy that writes no files. */
+  public Strategy(
+      String name,
+      List<Search.Factory> searches,
+      RandomUse random,
+      Optional<PathEnumerator> paths) {
+    this(name, searches, random, paths, false);
   }
 
   /** A strategy for targets only. */

@@ -39,6 +39,7 @@ public record TestComp() implements SuiteFormat {
       String specification,
       String programFile,
       String programHash,
+      String entryFunction,
       String architecture,
       String creationTime) {}
 
@@ -79,9 +80,7 @@ public record TestComp() implements SuiteFormat {
       }
     }
     List<EmittedFile> files = new ArrayList<>();
-    files.add(
-        new EmittedFile(
-            EmittedFile.Kind.TESTS, "metadata.xml", metadata(request, purpose), leftOut));
+    files.add(new EmittedFile(EmittedFile.Kind.TESTS, "metadata.xml", metadata(purpose), leftOut));
     files.addAll(tests);
     return files;
   }
@@ -91,7 +90,7 @@ public record TestComp() implements SuiteFormat {
     return (Character.isDigit(id.charAt(0)) ? "test_" : "") + id + ".xml";
   }
 
-  private static String metadata(EmissionRequest request, Purpose purpose) {
+  private static String metadata(Purpose purpose) {
     StringBuilder out = new StringBuilder(HEAD.formatted("test-metadata"));
     out.append("<test-metadata>\n");
     element("sourcecodelang", "C", out);
@@ -99,7 +98,7 @@ public record TestComp() implements SuiteFormat {
     element("specification", purpose.specification(), out);
     element("programfile", purpose.programFile(), out);
     element("programhash", purpose.programHash(), out);
-    element("entryfunction", request.function(), out);
+    element("entryfunction", purpose.entryFunction(), out);
     element("architecture", purpose.architecture(), out);
     element("creationtime", purpose.creationTime(), out);
     return out.append("</test-metadata>\n").toString();

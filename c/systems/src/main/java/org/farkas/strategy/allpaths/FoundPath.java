@@ -1,6 +1,5 @@
 package org.farkas.strategy.allpaths;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.farkas.model.OracleVerdict;
@@ -22,10 +21,5 @@ public record FoundPath(
     Map<Measure, Long> counts) {
   public FoundPath {
     counts = Map.copyOf(counts);
-  }
-
-  /** The outcomes one by one; stored paths hold only the joined text. */
-  public List<String> outcomes() {
-    return List.of(text.split(SourcePath.SEPARATOR));
   }
 }

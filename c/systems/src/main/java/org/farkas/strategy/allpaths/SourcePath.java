@@ -17,7 +17,7 @@ import org.farkas.trace.TraceWord;
  * order in which they happen. Two runs are on the same path if and only if these are the same.
  */
 public final class SourcePath {
-  static final String SEPARATOR = ", ";
+  private static final String SEPARATOR = ", ";
 
   private final int[] steps;
 

@@ -1,7 +1,9 @@
 package org.farkas.app.project.kept;
 
 import java.util.List;
+import java.util.Optional;
 import org.farkas.app.GenerateOptions;
+import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ModuleHeader;
@@ -39,6 +41,9 @@ public interface ModuleCode {
 
   /** Runs inputs of a function natively and in the machine. */
   StrategyResult confirm(String function, List<InputVector> inputs, Budget whole);
+
+  /** The path for which the suite holds a test with these inputs. */
+  Optional<UnitEngine.PathTest> pathOf(InputVector inputs);
 
   void note(String message);
 }

@@ -23,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
 record SuitePrinter(ModuleCode code, Optional<SuiteBuild> committed, Budget repairs) {
   /** The framework that the options ask for. C++ keeps the one it has, unless they name another. */
   String wanted() {
+    if (code.options("").testComp()) { // it is written beside any suite
+      return committed.map(SuiteBuild::framework).orElse("");
+    }
     Optional<String> named = code.options("").format().map(SuiteFormat::name);
     return keepsFramework()
         ? named
@@ -51,6 +54,7 @@ record SuitePrinter(ModuleCode code, Optional<SuiteBuild> committed, Budget repa
             code.layout().resolve(ProjectLayout.TESTS),
             found,
             plan,
+            code::pathOf,
             code.engine().program(),
             code.layout().root())
         .checking(code.options("").source().marks().postcondition(), code.engine().source())

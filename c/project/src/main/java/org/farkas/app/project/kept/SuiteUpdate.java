@@ -25,6 +25,7 @@ import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.SuitePlan.PlannedTest;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.mutants.MutantRun;
+import org.farkas.emit.request.EmissionRequest;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.OpenReason;
@@ -51,6 +52,7 @@ public final class SuiteUpdate {
 
   Optional<Draft> result;
 
+  private Optional<EmissionRequest> tried = Optional.empty();
   private final SuiteReview review;
   private final SuitePrinter printer;
   private final Budget whole;
@@ -120,6 +122,11 @@ public final class SuiteUpdate {
     return result.map(Draft::build);
   }
 
+  /** See {@link TriedSuite#tried}; empty if no suite was printed. */
+  public Optional<EmissionRequest> tried() {
+    return tried;
+  }
+
   /** What the user should know of the changes to a committed suite. */
   public List<String> notes() {
     List<String> fresh =
@@ -133,13 +140,14 @@ public final class SuiteUpdate {
   }
 
   /**
-   * Makes the files. A suite that gets no test is not printed again.
+   * Makes the files. A suite that gets no test is not printed again, unless Test-Comp needs that.
    *
    * @param mutants whether mutants are targets, which only a freshly printed suite can run
    */
   public Delivered deliver(boolean mutants) {
-    if (mutants || added.isEmpty() || result.isEmpty()) {
-      return deliver(mutants || !added.isEmpty(), mutants);
+    boolean prints = mutants || (review.code.options("").testComp() && kept.isWritten());
+    if (prints || added.isEmpty() || result.isEmpty()) {
+      return deliver(prints || !added.isEmpty(), mutants);
     }
     draft().ifPresent(it -> it.remarks().keySet().forEach(added::remove));
     return deliver(!added.isEmpty(), false);
@@ -164,6 +172,7 @@ public final class SuiteUpdate {
             ? printer.print(found, printed, others)
             : new TriedSuite(
                 new Delivered(List.of(), Map.of(), Optional.empty()), Optional.empty());
+    tried = fresh.tried();
     Delivered delivered = fresh.delivered();
     delivered
         .remarks()

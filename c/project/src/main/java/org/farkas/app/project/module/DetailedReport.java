@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.output.OutputFile;
@@ -11,7 +12,10 @@ import org.farkas.model.Decision;
 import org.farkas.report.Report;
 import org.jspecify.annotations.NullMarked;
 
-/** Shows the whole result of a module, for a run with {@code --function} or {@code --all}. */
+/**
+ * Shows the whole result of a module, for a run with {@code --function} or {@code --all}, or with
+ * paths.
+ */
 @NullMarked
 final class DetailedReport {
   private static final String VALUES_HINT =
@@ -20,7 +24,7 @@ final class DetailedReport {
 
   private DetailedReport() {}
 
-  static void show(OpenModule module, Report report, List<OutputFile> files) {
+  static void show(OpenModule module, Report report, List<OutputFile> files, List<Path> others) {
     String title =
         module.chosen.named().isEmpty()
             ? "All functions"
@@ -34,12 +38,14 @@ final class DetailedReport {
             .toList();
     module.user.finished(module.paths.file().toString());
     module.user.unitDone(
-        hint(module, report).map(report::withHint).orElse(report).titled(title), written);
+        hint(module, report).map(report::withHint).orElse(report).titled(title),
+        Stream.concat(written.stream(), others.stream()).toList());
   }
 
   private static Optional<String> hint(OpenModule module, Report report) {
     boolean onlyValues =
-        report.items().stream().allMatch(item -> item.kind() == Target.Kind.ENTRY)
+        !module.options.enumeratesPaths()
+            && report.items().stream().allMatch(item -> item.kind() == Target.Kind.ENTRY)
             && !module.options.general().criterion().onRequest().contains(Decision.Kind.VALUE)
             && module.chosen.searched().stream()
                 .filter(module::isCallable)

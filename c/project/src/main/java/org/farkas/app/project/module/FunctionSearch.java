@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -293,6 +294,40 @@ final class FunctionSearch implements SearchPasses.Unit {
     explored |= !budget.over();
   }
 
+  /** Whether it gets {@link #searchWhole} in place of a sweep and passes. */
+  boolean hasWholeSearch() {
+    return module.isCallable(name)
+        && (policy.checks()
+            ? module.options.enumeratesPaths()
+            : module.options.hasWholeSearch(name));
+  }
+
+  /** See {@link ModuleOptions#hasWholeSearch}. */
+  void searchWhole(Budget budget) {
+    module.status(time, name);
+    guarded(module.options.enumeratesPaths() ? () -> enumerate(budget) : () -> searchAnew(budget));
+  }
+
+  private void enumerate(Budget budget) {
+    searched = true;
+    List<Candidate> committed =
+        result.tests().stream().filter(it -> module.kept.contains(it.inputs())).toList();
+    StrategyResult found = module.pathResults.enumerate(name, committed, budget, policy.checks());
+    figures = figures.withFiguresOf(found);
+    noteMismatch(found);
+    adopt(
+        PassMerge.of(result, found, scope, scope, found.candidates(), PassMerge.Kind.PASS)
+            .withStages(EnumSet.of(Stage.RESTORE)));
+  }
+
+  private void searchAnew(Budget budget) {
+    adopt(result.with(List.of(), Map.of()));
+    GenerateOptions own = module.options.ofWholeSearch(name).with(strategy());
+    pass(scope.fresh(), own, List.of(), budget, 1, PassMerge.Kind.PASS)
+        .paths()
+        .ifPresent(module.pathResults::count);
+  }
+
   @Override
   public void stalled() {
     result = PassMerge.stalled(result);
@@ -517,27 +552,33 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   private void pass(
       Ledger ledger, Strategy strategy, Budget budget, int workers, PassMerge.Kind kind) {
+    pass(ledger, options.with(strategy), result.tests(), budget, workers, kind);
+  }
+
+  private UnitEngine.Outcome pass(
+      Ledger ledger,
+      GenerateOptions own,
+      List<Candidate> known,
+      Budget budget,
+      int workers,
+      PassMerge.Kind kind) {
     searched = true;
     FunctionResult before = result;
     choice.serve(ledger.targets());
     UnitEngine.Task task =
-        task(ledger, options.with(strategy), budget, workers)
-            .then(UnitEngine.Simplification.later(budget));
-    task = task.with(UnitTask.KnownInputs.after(before.tests(), module.corpus));
+        task(ledger, own, budget, workers).then(UnitEngine.Simplification.later(budget));
+    task = task.with(UnitTask.KnownInputs.after(known, module.corpus));
     List<RecordedCall> calls =
         module.options.callsOf(module.engine.source().function(name).orElseThrow());
     if (!calls.isEmpty() && kind != PassMerge.Kind.EXTRA) {
       task = task.withExamples(new RecordedInputs(name, calls));
     }
-    StrategyResult found =
-        steps
-            .search(
-                task, () -> kind == PassMerge.Kind.EXTRA ? Long.MAX_VALUE : time.spareMillis() / 4)
-            .result();
+    UnitEngine.Outcome outcome =
+        steps.search(
+            task, () -> kind == PassMerge.Kind.EXTRA ? Long.MAX_VALUE : time.spareMillis() / 4);
+    StrategyResult found = outcome.result();
     figures = figures.withFiguresOf(found);
-    found.mismatches().stream()
-        .limit(1)
-        .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
+    noteMismatch(found);
     choice.refuse(
         found.candidates().stream()
             .map(Candidate::inputs)
@@ -560,7 +601,7 @@ final class FunctionSearch implements SearchPasses.Unit {
     DebugLog.log(
         "%s: %s leaves %d of %d targets, with %d ms left",
         name,
-        strategy.name(),
+        own.strategy().name(),
         ledger.undecided().size(),
         ledger.targets().size(),
         budget.remainingMillis());
@@ -568,6 +609,13 @@ final class FunctionSearch implements SearchPasses.Unit {
         >= UNSAVED_MILLIS + UNSAVED_MILLIS_PER_TEST * tests.size()) {
       save();
     }
+    return outcome;
+  }
+
+  private void noteMismatch(StrategyResult found) {
+    found.mismatches().stream()
+        .limit(1)
+        .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
   }
 
   private Strategy strategy() {
@@ -625,6 +673,8 @@ final class FunctionSearch implements SearchPasses.Unit {
   }
 
   private void giveUp(String why) {
-    result = PassMerge.givenUp(result, undecided, new OpenReason.Unsupported(why));
+    OpenReason reason = new OpenReason.Unsupported(why);
+    module.pathResults.giveUp(name, reason);
+    result = PassMerge.givenUp(result, undecided, reason);
   }
 }

@@ -61,10 +61,48 @@ public record ModuleOptions(
 
   /** A function has the criterion and the program of its module. */
   public GenerateOptions of(String function) {
+    return ofWholeSearch(function).withPaths(Optional.empty(), false);
+  }
+
+  /** The same for the one search that enumerates or counts its paths. */
+  GenerateOptions ofWholeSearch(String function) {
     GenerateOptions own = sections.of(function, general);
     return own.with(Scope.FUNCTION, general.criterion(), own.strategy())
         .withSource(general.source())
-        .withFunctions(general.functions());
+        .withFunctions(general.functions())
+        .withPaths(
+            own.criterion().equals(general.criterion()) ? own.paths() : general.paths(),
+            own.countPaths());
+  }
+
+  boolean enumeratesPaths() {
+    return general.paths().isPresent();
+  }
+
+  /**
+   * Whether a function gets one search from the start, whatever is known of it. Only that gives all
+   * its paths, or all that its strategy exports.
+   */
+  boolean hasWholeSearch(String function) {
+    return needsWholeSearch(ofWholeSearch(function));
+  }
+
+  private static boolean needsWholeSearch(GenerateOptions options) {
+    return options.paths().isPresent() || options.countPaths() || options.strategy().exports();
+  }
+
+  /** Whether the user sees the whole result of the module, with its times. */
+  boolean isDetailed() {
+    return general.isFiltered() || enumeratesPaths() || all().anyMatch(GenerateOptions::countPaths);
+  }
+
+  private Stream<GenerateOptions> all() {
+    return Stream.concat(Stream.of(general), sections.options().values().stream());
+  }
+
+  /** Whether a run gives paths or exported files, for which no other run can stand. */
+  public boolean hasExtraResults() {
+    return general.testComp() || all().anyMatch(ModuleOptions::needsWholeSearch);
   }
 
   /** Whose targets the search of a function aims at. */
@@ -74,8 +112,7 @@ public record ModuleOptions(
 
   /** Whether tests of another run are to be kept. They may have changed since the last run. */
   public boolean hasSeeds() {
-    return Stream.concat(Stream.of(general), sections.options().values().stream())
-        .anyMatch(each -> each.contract().seeds().isPresent());
+    return all().anyMatch(each -> each.contract().seeds().isPresent());
   }
 
   List<String> settingsOf(String function) {
@@ -111,6 +148,7 @@ public record ModuleOptions(
                 Stream.concat(
                         existing.stream().flatMap(it -> it.of(model).tests().stream()),
                         library.stream()
+                            .filter(_ -> !general.testComp())
                             .map(LibraryCredit::coverage)
                             .flatMap(it -> it.of(model).tests().stream())
                             .map(

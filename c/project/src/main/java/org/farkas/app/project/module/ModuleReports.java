@@ -16,7 +16,6 @@ import org.farkas.report.ModuleReport;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.SharedTarget;
-import org.farkas.report.Totals;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
@@ -54,7 +53,7 @@ final class ModuleReports {
           new ModuleReport.FunctionEntry(
               report.header().shown(name),
               where.file(),
-              Totals.of(items.getOrDefault(name, List.of())),
+              report.totals(items.getOrDefault(name, List.of()), name::equals),
               reused.test(name)));
     }
     List<ModuleReport.RankedFinding> findings = new ArrayList<>(module.libraryFindings());

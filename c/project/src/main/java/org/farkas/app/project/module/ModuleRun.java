@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.function.Stage;
 import org.farkas.app.project.kept.JudgedSuite;
@@ -108,7 +110,11 @@ public final class ModuleRun {
       QueuedFile time,
       Optional<JudgedSuite> judged,
       boolean tentative) {
-    if (options.deterministic() && !options.onlyMeasures() && !tentative) {
+    // An enumeration of paths has its own checkpoint.
+    if (options.deterministic()
+        && !options.onlyMeasures()
+        && !tentative
+        && !module.options.enumeratesPaths()) {
       UnfinishedRun.begin(module);
     }
 
@@ -196,12 +202,16 @@ public final class ModuleRun {
         time.call(Rank.DELIVERY, () -> result(delivered.orElseThrow(), isComplete())));
   }
 
+  /** The tests of paths stay as they are found. */
   private List<Stage> stages() {
     if (options.policy().replays()) {
       return List.of(Stage.RESTORE, Stage.DELIVERY);
     }
-    return options.policy().checks()
-        ? List.of(Stage.RESTORE, Stage.SEARCH, Stage.PROOFS, Stage.DELIVERY)
+    if (options.policy().checks()) {
+      return List.of(Stage.RESTORE, Stage.SEARCH, Stage.PROOFS, Stage.DELIVERY);
+    }
+    return module.options.enumeratesPaths()
+        ? List.of(Stage.RESTORE, Stage.SEARCH, Stage.RANKING, Stage.DELIVERY)
         : List.of(Stage.values());
   }
 
@@ -299,6 +309,10 @@ public final class ModuleRun {
   }
 
   private void search(List<FunctionSearch> all) {
+    new SearchPasses(time)
+        .once(
+            all.stream().filter(FunctionSearch::hasWholeSearch).toList(),
+            FunctionSearch::searchWhole);
     if (judged.isPresent()) {
       time.forEach(Rank.SWEEP, all, FunctionSearch::confirmCommittedProofs);
       Set<Target> open = module.suite().knownOpen();
@@ -306,6 +320,7 @@ public final class ModuleRun {
     }
     Map<Boolean, List<FunctionSearch>> byHelper =
         all.stream()
+            .filter(each -> !each.hasWholeSearch())
             .collect(
                 Collectors.partitioningBy(
                     each -> module.helpers.isSearchedThroughCallers(each.name())));
@@ -326,6 +341,7 @@ public final class ModuleRun {
             .toList();
     if (judged.isPresent()
         || tentative
+        || module.options.hasExtraResults()
         || first.isEmpty()
         || !module.targets().mutants().isEmpty()) {
       return;
@@ -363,7 +379,7 @@ public final class ModuleRun {
   private int functionsToSearch(List<FunctionSearch> all) {
     Set<String> functions = new HashSet<>();
     for (FunctionSearch each : all) {
-      if (!each.wanted().isEmpty()) {
+      if (each.hasWholeSearch() || !each.wanted().isEmpty()) {
         functions.add(each.name());
         each.scopeTargets().stream()
             .map(Target::function)
@@ -391,7 +407,7 @@ public final class ModuleRun {
 
   /** Only a detailed result has times, because they differ from run to run. */
   private Report.Effort measured(Report.Effort effort) {
-    return module.options.general().isFiltered()
+    return module.options.isDetailed()
         ? effort.measured((System.nanoTime() - startNanos) / 1_000_000, PeakMemory.bytes())
         : effort;
   }
@@ -462,8 +478,10 @@ public final class ModuleRun {
       module.suite().writeExtras();
       update.get().notes().forEach(module.user::note);
     }
-    if (module.options.general().isFiltered()) {
-      DetailedReport.show(module, suite.report(), files);
+    List<Path> extra =
+        Stream.concat(outcome.writeExport().stream(), module.pathResults.files().stream()).toList();
+    if (module.options.isDetailed()) {
+      DetailedReport.show(module, suite.report(), files, extra);
     }
     List<ModuleReport.Change> changes = new ArrayList<>(module.suite().changes());
     if (options.policy().checks()

@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import org.farkas.report.Report;
 import org.farkas.report.SearchResult;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
+import org.farkas.strategy.allpaths.AllPathsSearch;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.cpp.CppObstacles;
 import org.jspecify.annotations.NullMarked;
@@ -43,6 +45,7 @@ final class ModuleSuite implements UnitOutcome {
   private final SearchResult found;
   private final Subject.Unit unit;
   private Optional<SuiteUpdate> update = Optional.empty();
+  private Optional<TestCompExport> export = Optional.empty();
 
   /**
    * Gathers what the functions have found so far.
@@ -128,7 +131,12 @@ final class ModuleSuite implements UnitOutcome {
           SuiteSelection.forGap(module, chosen.stream().map(tests::get).toList(), unit.ledger());
     }
     return SuiteSelection.named(
-        chosen, tests, result.findings(), unit.ledger(), module, /* forReaders= */ true);
+        module.pathResults.addedTo(chosen, tests),
+        tests,
+        result.findings(),
+        unit.ledger(),
+        module,
+        /* forReaders= */ true);
   }
 
   @Override
@@ -136,7 +144,21 @@ final class ModuleSuite implements UnitOutcome {
     SuiteUpdate next = new SuiteUpdate(module.suite(), result, plan, unit.whole());
     Delivered delivered = next.deliver(!unit.ledger().mutants().isEmpty());
     update = Optional.of(next);
-    return delivered;
+    export =
+        next.tried()
+            .filter(_ -> module.options.general().testComp() && module.suite().isWritten())
+            .map(tried -> TestCompExport.of(module, tried, plan, delivered));
+    return export.map(TestCompExport::delivered).orElse(delivered);
+  }
+
+  /** Writes the Test-Comp suites of its delivery, and returns their archives. */
+  List<Path> writeExport() {
+    return export.map(it -> it.write(module)).orElse(List.of());
+  }
+
+  @Override
+  public Report complete(Report report, SuitePlan plan) {
+    return module.pathResults.complete(report, plan, result.candidates());
   }
 
   @Override
@@ -149,6 +171,9 @@ final class ModuleSuite implements UnitOutcome {
    */
   @Override
   public Optional<UnitOutcome> replacing(Set<Integer> tests, Report report) {
+    if (module.options.enumeratesPaths()) {
+      return Optional.empty(); // no search aims at one path
+    }
     Set<InputVector> all = new HashSet<>(leftOut);
     List<Candidate> lost =
         tests.stream().map(result.candidates()::get).filter(this::isWritable).toList();
@@ -191,7 +216,9 @@ final class ModuleSuite implements UnitOutcome {
         module.engine.sourceHash(),
         "",
         options.criterion().name(),
-        options.strategy().name(),
+        module.options.enumeratesPaths()
+            ? AllPathsSearch.nameFor(options.strategy())
+            : options.strategy().name(),
         options.work().seed(),
         only.flatMap(_ -> options.precondition()),
         only.map(options.source().entries().calls()::asked).orElse(1),

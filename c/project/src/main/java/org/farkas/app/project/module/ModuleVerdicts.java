@@ -282,7 +282,7 @@ final class ModuleVerdicts {
         });
     StrategyResult figures =
         searches.values().stream()
-            .filter(_ -> module.options.general().isFiltered())
+            .filter(_ -> module.options.isDetailed())
             .map(FunctionSearch::figures)
             .reduce(StrategyResult.NONE, StrategyResult::withFiguresOf);
     return figures

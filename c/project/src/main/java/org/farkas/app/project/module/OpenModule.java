@@ -90,6 +90,7 @@ public final class OpenModule implements ModuleCode {
   final Set<Target> settled = new HashSet<>();
 
   final Corpus corpus;
+  final ModulePaths pathResults = new ModulePaths(this);
 
   private final ModuleSource source;
   private final List<String> stubbed;
@@ -204,7 +205,8 @@ public final class OpenModule implements ModuleCode {
   void keep(KeptSuite reviewed, SuitePolicy policy) {
     boolean checks = policy.checks();
     suite = reviewed;
-    if (!reviewed.measured().isEmpty()) {
+    // A Test-Comp suite cannot hold the tests of other functions, or edited ones.
+    if (!reviewed.measured().isEmpty() && !options.general().testComp()) {
       existing =
           Optional.of(
               new ExistingCoverage(
@@ -321,6 +323,11 @@ public final class OpenModule implements ModuleCode {
   }
 
   @Override
+  public Optional<UnitEngine.PathTest> pathOf(InputVector inputs) {
+    return pathResults.of(inputs);
+  }
+
+  @Override
   public void note(String message) {
     user.note(source.file() + ": " + message);
   }
@@ -356,6 +363,7 @@ public final class OpenModule implements ModuleCode {
   /** Whether a function has targets that existing tests leave, or results of an earlier run. */
   boolean hasWork(String function) {
     return existing.isEmpty()
+        || options.hasWholeSearch(function)
         || chosen.named().contains(function)
         || (!has(Trait.SLOW_BUILDS)
             && ((options.library().isPresent() && options.existing().isEmpty())

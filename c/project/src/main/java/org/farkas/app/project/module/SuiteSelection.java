@@ -94,6 +94,7 @@ final class SuiteSelection {
     for (Candidate test :
         chosen.stream()
             .map(tests::get)
+            .filter(each -> module.pathOf(each.inputs()).isEmpty())
             .sorted(
                 Comparator.comparing((Candidate each) -> !each.clean())
                     .thenComparingInt(Candidate::number))
@@ -108,14 +109,16 @@ final class SuiteSelection {
                 each ->
                     "finding_" + each.inputs().kind().unit() + "_" + SuitePlan.words(each.kind()))
             .toList();
-    return PlannedNames.of(
-        new SuitePlan(planned, findingNames, false),
-        ledger,
-        module.engine,
-        tests,
-        forReaders,
-        module.suite()::isTaken,
-        test -> module.suite().nameOf(test.inputs()).filter(_ -> test.clean()));
+    SuitePlan named =
+        PlannedNames.of(
+            new SuitePlan(planned, findingNames, false),
+            ledger,
+            module.engine,
+            tests,
+            forReaders,
+            module.suite()::isTaken,
+            test -> module.suite().nameOf(test.inputs()).filter(_ -> test.clean()));
+    return module.pathResults.namedAfter(named, chosen, tests);
   }
 
   /**
