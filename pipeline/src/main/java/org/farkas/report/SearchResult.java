@@ -25,7 +25,6 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param tests all confirmed tests; the suite is chosen from them
  * @param arguments by the name of a certificate, a phrase that says how it argues
- * @param paths counts of paths, if the search counted them
  * @param effort what the search cost
  */
 @NullMarked
@@ -35,7 +34,6 @@ public record SearchResult(
     List<Report.PreconditionEntry> requiredPreconditions,
     List<Report.MismatchEntry> mismatches,
     Map<String, String> arguments,
-    Optional<Report.Paths> paths,
     Report.Effort effort) {
 
   public SearchResult {

@@ -180,7 +180,6 @@ final class ClassOutcome implements UnitOutcome {
         List.of(),
         List.of(),
         Map.of(),
-        Optional.empty(),
         new Report.Effort(0, 0, 0, 0, 0, 0, Optional.empty()));
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
+import org.farkas.criteria.PathsCriterion;
 import org.farkas.report.AppliedJustification;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
@@ -78,8 +79,11 @@ public final class RequirementSummary {
         .ifPresent(
             criterion ->
                 lists.line(
-                    "\n%s. To enforce a minimum, add --require %s=PERCENT."
-                        .formatted(style.attention(String.join(", and ", left)), criterion)));
+                    "\n%s. To enforce a minimum, add --require %s=%s."
+                        .formatted(
+                            style.attention(String.join(", and ", left)),
+                            criterion,
+                            criterion.equals(PathsCriterion.NAME) ? "100" : "PERCENT")));
   }
 
   private void requirements() {

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -56,9 +55,9 @@ public final class SearchResults {
 
   private SearchResults() {}
 
-  /** Translates a result without stored tests, counts of paths, or ranks. */
+  /** Translates a result without stored tests or ranks. */
   public static SearchResult of(StrategyResult found) {
-    return ranked(found, Set.of(), Optional.empty(), _ -> ModuleReport.Rank.FAULT);
+    return ranked(found, Set.of(), _ -> ModuleReport.Rank.FAULT);
   }
 
   /**
@@ -67,10 +66,8 @@ public final class SearchResults {
    * @param stored numbers of the tests that come from an earlier suite
    */
   public static SearchResult ranked(
-      StrategyResult found,
-      Set<Integer> stored,
-      Optional<Report.Paths> paths,
-      Function<Finding, ModuleReport.Rank> ranks) {
+      StrategyResult found, Set<Integer> stored, Function<Finding, ModuleReport.Rank> ranks) {
+
     Map<String, String> arguments = new HashMap<>();
     found.certificates().forEach(each -> arguments.put(each.id(), phrase(each.argument())));
     Effort effort = found.effort();
@@ -87,7 +84,6 @@ public final class SearchResults {
             .map(each -> new Report.MismatchEntry(each.message(), InputListing.of(each.inputs())))
             .toList(),
         arguments,
-        paths,
         new Report.Effort(
             0,
             effort.solverQueries(),
@@ -117,7 +113,7 @@ public final class SearchResults {
     if (work.strengthen()) {
       found.candidates().forEach(test -> drawbacks.put(test.number(), drawback(test, failures)));
     }
-    return ranked(found, stored, Optional.empty(), _ -> ModuleReport.Rank.FAULT)
+    return ranked(found, stored, _ -> ModuleReport.Rank.FAULT)
         .plan(ledger, decisions, lastResort, drawbacks, work.coverBudget(whole));
   }
 

@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -26,6 +27,7 @@ import org.farkas.certificate.ProofHint;
 import org.farkas.criteria.Contradiction;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.TargetTree;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Work;
@@ -152,6 +154,11 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   List<Target> scopeTargets() {
     return scope.targets();
+  }
+
+  /** The execution tree that a search of this run has built for a target. */
+  Optional<TargetTree> tree(Target target) {
+    return scope.tree(target);
   }
 
   FunctionStore store() {

@@ -70,7 +70,7 @@ final class ModuleSuite implements UnitOutcome {
     this.result = result;
     this.found =
         module.options.general().isFiltered()
-            ? SearchResults.ranked(result, Set.of(), Optional.empty(), verdicts::rank)
+            ? SearchResults.ranked(result, Set.of(), verdicts::rank)
             : SearchResults.of(result);
     Ledger ledger = verdicts.ledger(result.candidates());
     this.unit =

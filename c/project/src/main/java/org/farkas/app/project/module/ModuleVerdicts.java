@@ -162,6 +162,11 @@ final class ModuleVerdicts {
         ledger.credit(test.number(), test.usable().prefix(0));
       }
     }
+    for (FunctionSearch search : searches.values()) {
+      search
+          .scopeTargets()
+          .forEach(it -> search.tree(it).ifPresent(tree -> ledger.explain(it, tree)));
+    }
     Set<String> untried =
         searches.values().stream()
             .filter(FunctionSearch::untried)
