@@ -84,8 +84,8 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "c, 'tests run, all unchanged'",
-    "cpp, '2 tests of 1 function'",
+    "c, 'test_valve.c: 2 tests run, all unchanged; 5 of 6 targets covered'",
+    "cpp, 'test_gauge.cpp: 2 tests run, all unchanged; 4 of 5 targets covered'",
     "java, '3 tests run, all unchanged; 2 of 2 targets covered'"
   })
   void replayRunsEveryTest(String project, String summary) {

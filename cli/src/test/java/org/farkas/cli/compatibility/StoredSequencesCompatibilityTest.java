@@ -77,8 +77,8 @@ class StoredSequencesCompatibilityTest extends CommandLineFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "c, '13 tests of 8 functions run, all unchanged'",
-    "cpp, '3 tests of 2 functions run, all unchanged'",
+    "c, 'test_port.c: 3 tests run, all unchanged; 9 of 15 targets covered (mcdc) test_stack.c: 5'",
+    "cpp, 'test_counter.cpp: 3 tests run, all unchanged; 4 of 4 targets covered'",
     "java, 'run, all unchanged; 3 of 4 targets covered'"
   })
   void replayRunsEveryTest(String project, String summary) {

@@ -59,10 +59,12 @@ record ReplayedUnit(
         changes.stream()
             .filter(it -> it.compared() && !it.test().startsWith(ModuleReport.Change.VOLATILE))
             .count();
+    // Only for Java are the tests of findings a suite whose results are compared.
+    long findings = isJava(now) ? tests(now, Set.of("finding")).size() : 0;
     return new ReplayedUnit(
         function.isEmpty() ? name(now, report, checked) : function,
         now.path("criterion").asText(),
-        tests(now, RUN).size() + failed,
+        tests(now, RUN).size() + findings + failed,
         changes,
         targets,
         targets.stream()

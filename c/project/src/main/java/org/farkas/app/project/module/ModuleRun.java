@@ -459,7 +459,9 @@ public final class ModuleRun {
   private Result result(UnitJob.Suite suite, boolean complete) {
     ModuleSuite outcome = (ModuleSuite) suite.outcome();
     Optional<SuiteUpdate> update = outcome.update().filter(_ -> module.suite().isWritten());
-    noteLostProofs(outcome.unit().ledger());
+    if (!options.policy().replays()) {
+      noteLostProofs(outcome.unit().ledger());
+    }
     List<OutputFile> files = new ArrayList<>(suite.delivered().files());
     if (update.isPresent()) {
       Ledger ledger = outcome.unit().ledger();
