@@ -290,7 +290,7 @@ record CRunOptions(
                 each.filter(it -> it.isFromFile() || !it.option().equals(Options.POSTCONDITION)));
           }
           CallArguments.precondition(each).ifPresent(preconditions::add);
-          calls.put(function, each.get(Options.CALLS));
+          calls.put(function, CallArguments.calls(each));
           variadic.put(function, each.convert(CallArguments::variadic));
           preparations.put(function, each.convert(CallArguments::preparations));
         });
@@ -306,7 +306,7 @@ record CRunOptions(
                 .anyMatch(RunOptions::strengthens)),
         new EntryRequest(
             Set.copyOf(functions),
-            new CallCounts(general.get(Options.CALLS), calls),
+            new CallCounts(CallArguments.calls(general), calls),
             preconditions,
             new FurtherArguments(
                 general.convert(CallArguments::variadic), variadic, functions.isEmpty()),

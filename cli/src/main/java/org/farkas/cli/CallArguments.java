@@ -10,6 +10,7 @@ import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.CallCounts;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VolatileReads;
 import org.farkas.source.entries.Preparations;
@@ -56,6 +57,12 @@ final class CallArguments {
     boolean countPaths = settings.get(Options.COUNT_PATHS);
     checkCalls(settings, ofPaths, countPaths);
     checkReads(settings.get(Options.VOLATILE_READS), ofPaths, countPaths);
+  }
+
+  /** The number of calls for {@link CallCounts}. */
+  static int calls(Settings settings) {
+    int calls = settings.get(Options.CALLS);
+    return calls == 1 && settings.has(Options.CALLS) ? CallCounts.NEVER_REPEATED : calls;
   }
 
   private static void checkCalls(Settings settings, boolean ofPaths, boolean countPaths) {

@@ -441,9 +441,12 @@ public record Report(
   public record FindingEntry(
       String kind, SourceSpan where, String message, String test, ModuleReport.Rank rank) {}
 
-  /** What callers must ensure, where only a guess about the inputs allows a fault. */
-  public record PreconditionEntry(
-      String parameter, SourceSpan where, String message, PreconditionKind kind) {}
+  /**
+   * What callers must ensure, where only a guess about the inputs allows a fault.
+   *
+   * @param function whose callers must; empty if the report is about one function
+   */
+  public record PreconditionEntry(String function, String parameter, SourceSpan where, String message, PreconditionKind kind) {}
 
   /** A run in which the real program did not do what the search predicted. */
   public record MismatchEntry(String message, SequencedMap<String, InputValue> inputs) {}

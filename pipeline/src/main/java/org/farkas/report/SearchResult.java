@@ -44,6 +44,10 @@ public record SearchResult(
     arguments = Map.copyOf(arguments);
   }
 
+  public SearchResult withPreconditions(List<Report.PreconditionEntry> others) {
+    return new SearchResult(tests, findings, others, mismatches, arguments, paths, effort);
+  }
+
   /**
    * One run of the real program.
    *

@@ -67,8 +67,19 @@ final class ResultKinds {
         "message",
         "kind",
         (text, each) -> precondition(text, each.path("parameter")));
+    if (module) {
+      root.path("requiredPreconditions").forEach(ResultKinds::splitParameter);
+    }
     root.path("decisions")
         .forEach(each -> add(each.path("missing"), "reason", "cause", (text, _) -> row(text)));
+  }
+
+  /** The parameter of a module's precondition started with the name of its function. */
+  private static void splitParameter(JsonNode precondition) {
+    String[] parts = precondition.path("parameter").asText().split(": ", 2);
+    if (parts.length == 2 && !precondition.has("function") && precondition instanceof ObjectNode it) {
+      it.put("function", parts[0]).put("parameter", parts[1]);
+    }
   }
 
   /** Derives a member from an older one, in each of the objects that lacks it. */

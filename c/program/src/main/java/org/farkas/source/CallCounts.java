@@ -14,6 +14,9 @@ public record CallCounts(int general, Map<String, Integer> own) {
   /** Stands for one call, and for repeated calls where static locals keep a target open. */
   private static final int AUTOMATIC = 0;
 
+  /** Stands for one call where the user asks for that, so {@link #automatic} leaves it. */
+  public static final int NEVER_REPEATED = -1;
+
   private static final int AUTOMATIC_CALLS = 10_000;
 
   /** The longest sequences of different calls where tests may also repeat calls. */

@@ -84,6 +84,20 @@ class OldResultsTest {
     assertThat(old).isEqualTo(fresh);
   }
 
+  @Test
+  void aPreconditionOfAModuleGetsItsFunction() throws IOException {
+    JsonNode result =
+        JSON.readTree(
+            """
+            {"requiredPreconditions": [{"parameter": "f: s->p", "message": "s->p is NULL"}]}
+            """);
+
+    OldResults.result(result);
+
+    assertThat(result.at("/requiredPreconditions/0/function").asText()).isEqualTo("f");
+    assertThat(result.at("/requiredPreconditions/0/parameter").asText()).isEqualTo("s->p");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "decisions, 'infeasible: needs `a` true', INFEASIBLE",

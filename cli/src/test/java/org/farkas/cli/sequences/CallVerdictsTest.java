@@ -3,6 +3,7 @@ package org.farkas.cli.sequences;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.farkas.cli.fixtures.SequenceFixture;
 import org.farkas.testing.InTier;
@@ -35,8 +36,32 @@ class CallVerdictsTest extends SequenceFixture {
   }
 
   @Test
+  void aLaterRunKeepsTheCertificateThatTheReasonNames() throws Exception {
+    tests(DEBOUNCE, "debounce", "--strategy=explore", "--calls=3");
+    Path edited = source(DEBOUNCE + "int other(void) { return 1; }\n");
+
+    farkas("generate", edited.toString(), "--out=" + results(), "--function=debounce", "--budget=30s", "--strategy=explore", "--calls=3");
+
+    assertThat(notCovered("debounce")).as(said()).containsExactly("++count >= 4 true open");
+    assertThat(farkas("certify", results().toString())).as(said()).isZero();
+    assertThat(said()).contains("-of-3-calls: confirmed", "1 of 1 certificate confirmed");
+  }
+
+  @Test
+  void callsAreRepeatedByDefaultAndSuchTestsStayUnderALowerLimit() throws Exception {
+    assertThat(tests(DEBOUNCE, "debounce")).as(said()).isZero();
+    assertThat(lengths("debounce").getFirst()).isGreaterThanOrEqualTo(4);
+    String suite = suite("debounce");
+
+    int code = farkas("generate", source(DEBOUNCE).toString(), "--out=" + results(), "--function=debounce", "--calls=1");
+
+    assertThat(code).as(said()).isZero();
+    assertThat(suite("debounce")).isEqualTo(suite);
+  }
+
+  @Test
   void withoutSequencesNothingChanges() throws Exception {
-    assertThat(tests(DEBOUNCE, "debounce", "--strategy=explore")).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(tests(DEBOUNCE, "debounce", "--strategy=explore", "--calls=1")).isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("debounce")).containsExactly("++count >= 4 true open");
     assertThat(out.toString()).contains("one call, starting as initialised");
     assertThat(functionFolder("debounce").resolve("certificates")).doesNotExist();

@@ -114,13 +114,8 @@ final class CoverageReader {
 
   /** The result of a module names a parameter as {@code function: parameter}. */
   private void addPrecondition(StoredUnit unit, JsonNode entry) {
-    String function = unit.function();
+    String function = entry.path("function").asText(unit.function());
     String parameter = entry.path("parameter").asText();
-    int colon = parameter.indexOf(": ");
-    if (function.isEmpty() && colon >= 0) {
-      function = parameter.substring(0, colon);
-      parameter = parameter.substring(colon + 2);
-    }
     int line = entry.path("line").asInt();
     SourceSpan where =
         line == 0

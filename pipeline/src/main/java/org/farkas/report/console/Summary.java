@@ -404,7 +404,9 @@ public final class Summary {
     int listed = listed(report.requiredPreconditions().size());
     for (Report.PreconditionEntry each : report.requiredPreconditions().subList(0, listed)) {
       String text = each.kind().text(each.parameter(), each.message(), each.where());
-      out.append(style.wrap(text, "  ", "      "));
+      String function = report.header().shown(each.function());
+      boolean obvious = function.isEmpty() || function.equals(report.header().function());
+      out.append(style.wrap(obvious ? text : function + ": " + text, "  ", "      "));
     }
     more(report.requiredPreconditions().size() - listed, "requiredPreconditions");
   }

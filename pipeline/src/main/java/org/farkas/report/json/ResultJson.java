@@ -349,6 +349,9 @@ public final class ResultJson {
   }
 
   private void precondition(Report.PreconditionEntry precondition) throws IOException {
+    if (!precondition.function().isEmpty()) {
+      json.writeStringField("function", precondition.function());
+    }
     json.writeStringField("parameter", precondition.parameter());
     CommonMembers.place(json, precondition.where());
     json.writeStringField("message", precondition.message());

@@ -23,6 +23,7 @@ import org.farkas.report.SearchResult;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
+import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.entry.ImpossibleValues;
 import org.farkas.testcase.InputVector;
@@ -60,6 +61,11 @@ public final class SearchResults {
     return ranked(found, Set.of(), _ -> ModuleReport.Rank.FAULT);
   }
 
+  /** Translates what the callers of a function must ensure. */
+  public static Report.PreconditionEntry precondition(String function, RequiredPrecondition found) {
+    return new Report.PreconditionEntry(function, found.subject(), found.where(), found.message(), found.kind());
+  }
+
   /**
    * Translates a result whose findings have ranks.
    *
@@ -75,10 +81,7 @@ public final class SearchResults {
         found.candidates().stream().map(each -> test(each, stored)).toList(),
         found.findings().stream().map(each -> fault(each, ranks.apply(each))).toList(),
         found.requiredPreconditions().stream()
-            .map(
-                each ->
-                    new Report.PreconditionEntry(
-                        each.subject(), each.where(), each.message(), each.kind()))
+            .map(each -> precondition("", each))
             .toList(),
         found.mismatches().stream()
             .map(each -> new Report.MismatchEntry(each.message(), InputListing.of(each.inputs())))

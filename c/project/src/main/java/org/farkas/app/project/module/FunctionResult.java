@@ -191,6 +191,11 @@ record FunctionResult(
         .withCertificates(certificates);
   }
 
+  /** Whether a certificate has a claim about a target. */
+  static boolean claims(Certificate certificate, Target target) {
+    return certificate.claims().stream().anyMatch(it -> it.target().equals(target.id()));
+  }
+
   /** Tests with the numbers of their places in the list. */
   static List<Candidate> numbered(List<Candidate> tests) {
     return IntStream.range(0, tests.size()).mapToObj(i -> tests.get(i).withNumber(i)).toList();

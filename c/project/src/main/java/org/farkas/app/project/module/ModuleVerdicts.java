@@ -24,6 +24,8 @@ import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.Report;
+import org.farkas.app.generate.SearchResults;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
@@ -264,27 +266,8 @@ final class ModuleVerdicts {
             .map(this::atUnit)
             .sorted(Comparator.comparing(this::rank))
             .toList();
-    List<RequiredPrecondition> preconditions = new ArrayList<>();
     List<Certificate> certificates = new ArrayList<>();
-    searches.forEach(
-        (function, search) -> {
-          search
-              .result()
-              .preconditions()
-              .forEach(
-                  each ->
-                      preconditions.add(
-                          new RequiredPrecondition(
-                              (module.chosen.only().isPresent() ? "" : function + ": ")
-                                  + each.subject(),
-                              each.message(),
-                              each.where(),
-                              each.kind())));
-          search
-              .result()
-              .certificates()
-              .forEach(each -> certificates.add(each.withId(function + "/" + each.id())));
-        });
+    searches.forEach((function, search) -> search.result().certificates().forEach(each -> certificates.add(each.withId(function + "/" + each.id()))));
     StrategyResult figures =
         searches.values().stream()
             .filter(_ -> module.options.isDetailed())
@@ -295,9 +278,15 @@ final class ModuleVerdicts {
             FunctionResult.numbered(all.stream().flatMap(each -> each.tests().stream()).toList()),
             new Causes(module.engine.program().module())
                 .first(FunctionResult.union(findings, List.of(), Finding::place)),
-            preconditions,
             all.stream().flatMap(each -> each.mismatches().stream()).toList())
         .withCertificates(certificates);
+  }
+
+  /** What the callers of each function must ensure. */
+  List<Report.PreconditionEntry> preconditions() {
+    return searches.values().stream()
+        .flatMap(search -> search.result().preconditions().stream().map(each -> SearchResults.precondition(search.name(), each)))
+        .toList();
   }
 
   /** An entry faults where it reads an invalid result, so the fault belongs to its function. */

@@ -62,8 +62,8 @@ final class PassMerge {
     boolean complete = kind == Kind.PASS && found.complete();
     FunctionResult.Progress progress = before.progress();
     // Certificates are numbered within a pass, and an untried target may add a first pass later.
-    Set<String> taken =
-        before.certificates().stream().map(Certificate::id).collect(Collectors.toSet());
+    List<Certificate> kept = interrupted ? before.certificates() : withoutBounded(before);
+Set<String> taken = kept.stream().map(Certificate::id).collect(Collectors.toSet());
     boolean clash = found.certificates().stream().anyMatch(each -> taken.contains(each.id()));
     String prefix = clash ? "more" + taken.size() + "-" : "";
     Map<Target, Verdict> verdicts = new HashMap<>(before.verdicts());
@@ -115,10 +115,14 @@ final class PassMerge {
         }
       }
     }
-    List<Certificate> certificates = new ArrayList<>(before.certificates());
-    found.certificates().stream()
-        .filter(each -> used.contains(each.id()))
-        .forEach(each -> certificates.add(each.withId(prefix + each.id())));
+    List<Certificate> certificates = new ArrayList<>(kept);
+    for (Certificate each : found.certificates()) {
+      if (used.contains(each.id())) {
+        certificates.add(each.withId(prefix + each.id()));
+      } else if (!interrupted && !taken.contains(each.id()) && leavesOpen(each, ledger)) {
+        certificates.add(each);
+      }
+    }
     FunctionResult merged =
         new FunctionResult(
             FunctionResult.numbered(tests),
@@ -141,6 +145,24 @@ final class PassMerge {
         ? merged
         : merged.withoutProofs(
             "its proof was discarded, because a native run differed from the predicted run");
+  }
+
+  /** Whether a certificate only shows that a limited number of calls does not reach its targets. */
+  private static boolean leavesOpen(Certificate certificate, Ledger ledger) {
+    return ledger.targets().stream()
+        .filter(it -> ledger.verdict(it) instanceof Verdict.Open)
+        .anyMatch(it -> FunctionResult.claims(certificate, it));
+  }
+
+  /** Each pass gives the open targets new reasons, so only the proofs of infeasibility stay. */
+  private static List<Certificate> withoutBounded(FunctionResult result) {
+    Set<String> proofs = new HashSet<>();
+    for (Verdict verdict : result.verdicts().values()) {
+      if (verdict instanceof Verdict.Infeasible proof) {
+        proofs.add(proof.certificate());
+      }
+    }
+    return result.certificates().stream().filter(it -> proofs.contains(it.id())).toList();
   }
 
   /**

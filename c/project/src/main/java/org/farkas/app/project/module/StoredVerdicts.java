@@ -50,12 +50,11 @@ record StoredVerdicts(OpenModule module, Ledger scope, Fingerprint fingerprint) 
                     .ifPresent(target -> verdicts.put(target, open.verdict(sameSource))));
     List<Certificate> certificates =
         certificates(folder, state, byKey, state.fingerprint().equals(fingerprint));
-    for (Certificate each : certificates) {
+    // A certificate about a limited number of calls leaves its targets open.
+for (Certificate each : certificates) {
       each.claims()
           .forEach(
-              claim ->
-                  verdicts.put(
-                      Objects.requireNonNull(byId.get(claim.target())),
+              claim -> verdicts.putIfAbsent(Objects.requireNonNull(byId.get(claim.target())),
                       new Verdict.Infeasible(each.id(), each.assumptions())));
     }
     List<RequiredPrecondition> preconditions =

@@ -44,7 +44,7 @@ public record FunctionState(
   public static final String FILE_NAME = "state.json";
 
   /**
-   * An infeasible target.
+   * An infeasible target, or an open one that a limited number of calls does not reach.
    *
    * @param claim its id in the certificate
    */
