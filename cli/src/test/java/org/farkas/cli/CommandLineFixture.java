@@ -208,6 +208,13 @@ public abstract class CommandLineFixture {
     return Files.readString(results().resolve("tests/test_%s.c".formatted(module)));
   }
 
+  /** The same, followed by its own header, where the stubs of a long suite are. */
+  protected String suiteAndHeader(String function) throws IOException {
+    Path module = functionFolder(function).getParent().getFileName();
+    Path header = results().resolve("tests/test_%s.h".formatted(module));
+    return suite(function) + (Files.exists(header) ? Files.readString(header) : "");
+  }
+
   /** The text of those tests in a C suite that are named after a function. There must be one. */
   protected String testsOf(String function) throws IOException {
     List<String> tests =

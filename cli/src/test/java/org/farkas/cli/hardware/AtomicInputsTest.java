@@ -70,6 +70,6 @@ class AtomicInputsTest extends CommandLineFixture {
         .hasSize(2)
         .allMatch(target -> target.startsWith("asks") && target.endsWith("open"));
     assertThat(said()).contains("unsupported").doesNotContain("mismatch");
-    assertThat(suite("wide")).contains("-latomic").doesNotContain("__atomic_");
+    assertThat(suiteAndHeader("wide")).contains("-latomic").doesNotContain("__atomic_");
   }
 }

@@ -343,7 +343,7 @@ class ContractTest extends CommandLineFixture {
     assertThat(notCoveredIn(text)).as(said()).isEmpty();
     assertThat(result("f").get("findings").toString()).contains("shift amount");
     assertThat(said())
-        .contains("`p` must not be NULL", "`q` must not be NULL")
+        .contains("f: `p` must not be NULL", "f: `q` must not be NULL")
         .doesNotContain("must not alias");
   }
 }

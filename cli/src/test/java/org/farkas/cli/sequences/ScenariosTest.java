@@ -109,9 +109,8 @@ class ScenariosTest extends CommandLineFixture {
         "--function=take",
         "--seeds=" + seeds);
 
-    assertThat(errors.toString())
-        .contains("returned value is 3, expected 2")
-        .doesNotContain("is left out", "is not kept", "*job is");
+    assertThat(errors.toString()).doesNotContain("stored test");
+assertThat(testsOf("take")).contains("take(99, &job)", "expect_int(result, 3);");
     assertThat(scenarios("take"))
         .extracting(ScenariosTest::values)
         .containsAll(old.stream().map(ScenariosTest::values).toList());

@@ -90,7 +90,7 @@ class FilesTest extends CommandLineFixture {
         .containsExactly(
             "magic: fseek(f, 0, SEEK_END) != 0 true open",
             "magic: fread(b, 1, 4, f) < 4 true open");
-    assertThat(suite("settings")).contains("farkas_file(\"", "v=1\\n").doesNotContain("fgets_call");
+    assertThat(suiteAndHeader("settings")).contains("farkas_file(\"", "v=1\\n").doesNotContain("fgets_call");
     assertThat(suite("magic")).contains("\\177ELF");
   }
 
@@ -238,7 +238,7 @@ class FilesTest extends CommandLineFixture {
     assertThat(suite("copy"))
         .contains("= farkas_stream();")
         .containsPattern("= farkas_file\\(\"[^\"]*\\\\r");
-    assertThat(suite("anyway")).contains("getc_call");
+    assertThat(suiteAndHeader("anyway")).contains("getc_call");
   }
 
   @Test

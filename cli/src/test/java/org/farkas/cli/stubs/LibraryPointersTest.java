@@ -68,7 +68,7 @@ class LibraryPointersTest extends CommandLineFixture {
         """,
         "--all");
     assertThat(notCovered(result("colon"))).as(said()).isEmpty();
-    assertThat(suite("colon")).doesNotContain("aligned(16)");
+    assertThat(suiteAndHeader("colon")).doesNotContain("aligned(16)");
   }
 
   @Test

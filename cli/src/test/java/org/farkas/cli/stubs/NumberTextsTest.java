@@ -46,6 +46,6 @@ class NumberTextsTest extends CommandLineFixture {
                 }
                 """))
         .isEmpty();
-    assertThat(suite("between")).doesNotContain("atof_call");
+    assertThat(suiteAndHeader("between")).doesNotContain("atof_call");
   }
 }

@@ -81,7 +81,7 @@ class OwnLibraryTest extends CommandLineFixture {
             "--budget",
             "5s");
     assertThat(code).as(said()).isZero();
-    assertThat(suite("f"))
+    assertThat(suiteAndHeader("f"))
         .contains("extern void (exit)(int status) __asm__(\"exit\");")
         .contains("extern int (dup)(int file) __asm__(\"dup\");")
         .contains("extern int (fork)(void) __asm__(\"fork\");");
