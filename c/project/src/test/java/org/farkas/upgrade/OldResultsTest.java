@@ -92,7 +92,7 @@ class OldResultsTest {
             {"requiredPreconditions": [{"parameter": "f: s->p", "message": "s->p is NULL"}]}
             """);
 
-    OldResults.result(result);
+    OldResults.result((ObjectNode) result);
 
     assertThat(result.at("/requiredPreconditions/0/function").asText()).isEqualTo("f");
     assertThat(result.at("/requiredPreconditions/0/parameter").asText()).isEqualTo("s->p");
