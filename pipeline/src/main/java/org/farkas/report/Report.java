@@ -446,7 +446,8 @@ public record Report(
    *
    * @param function whose callers must; empty if the report is about one function
    */
-  public record PreconditionEntry(String function, String parameter, SourceSpan where, String message, PreconditionKind kind) {}
+  public record PreconditionEntry(
+      String function, String parameter, SourceSpan where, String message, PreconditionKind kind) {}
 
   /** A run in which the real program did not do what the search predicted. */
   public record MismatchEntry(String message, SequencedMap<String, InputValue> inputs) {}

@@ -45,7 +45,7 @@ public record SearchResult(
   }
 
   public SearchResult withPreconditions(List<Report.PreconditionEntry> others) {
-    return new SearchResult(tests, findings, others, mismatches, arguments, paths, effort);
+    return new SearchResult(tests, findings, others, mismatches, arguments, effort);
   }
 
   /**

@@ -77,7 +77,9 @@ final class ResultKinds {
   /** The parameter of a module's precondition started with the name of its function. */
   private static void splitParameter(JsonNode precondition) {
     String[] parts = precondition.path("parameter").asText().split(": ", 2);
-    if (parts.length == 2 && !precondition.has("function") && precondition instanceof ObjectNode it) {
+    if (parts.length == 2
+        && !precondition.has("function")
+        && precondition instanceof ObjectNode it) {
       it.put("function", parts[0]).put("parameter", parts[1]);
     }
   }

@@ -89,7 +89,8 @@ class OldResultsTest {
     JsonNode result =
         JSON.readTree(
             """
-            {"requiredPreconditions": [{"parameter": "f: s->p", "message": "s->p is NULL"}]}
+            {"unit": {"function": ""}, "items": [], "targets": {},
+             "requiredPreconditions": [{"parameter": "f: s->p", "message": "s->p is NULL"}]}
             """);
 
     OldResults.result((ObjectNode) result);

@@ -68,7 +68,8 @@ class VariableRowsTest extends CommandLineFixture {
                 "--criterion", "mcdc"))
         .as(said())
         .isEmpty();
-    assertThat(suiteAndHeader("filled")).contains("void fill_stub(int n, double m[]) __asm__(\"fill\");");
+    assertThat(suiteAndHeader("filled"))
+        .contains("void fill_stub(int n, double m[]) __asm__(\"fill\");");
   }
 
   @Test

@@ -40,7 +40,14 @@ class CallVerdictsTest extends SequenceFixture {
     tests(DEBOUNCE, "debounce", "--strategy=explore", "--calls=3");
     Path edited = source(DEBOUNCE + "int other(void) { return 1; }\n");
 
-    farkas("generate", edited.toString(), "--out=" + results(), "--function=debounce", "--budget=30s", "--strategy=explore", "--calls=3");
+    farkas(
+        "generate",
+        edited.toString(),
+        "--out=" + results(),
+        "--function=debounce",
+        "--budget=30s",
+        "--strategy=explore",
+        "--calls=3");
 
     assertThat(notCovered("debounce")).as(said()).containsExactly("++count >= 4 true open");
     assertThat(farkas("certify", results().toString())).as(said()).isZero();
@@ -53,7 +60,13 @@ class CallVerdictsTest extends SequenceFixture {
     assertThat(lengths("debounce").getFirst()).isGreaterThanOrEqualTo(4);
     String suite = suite("debounce");
 
-    int code = farkas("generate", source(DEBOUNCE).toString(), "--out=" + results(), "--function=debounce", "--calls=1");
+    int code =
+        farkas(
+            "generate",
+            source(DEBOUNCE).toString(),
+            "--out=" + results(),
+            "--function=debounce",
+            "--calls=1");
 
     assertThat(code).as(said()).isZero();
     assertThat(suite("debounce")).isEqualTo(suite);
@@ -61,7 +74,8 @@ class CallVerdictsTest extends SequenceFixture {
 
   @Test
   void withoutSequencesNothingChanges() throws Exception {
-    assertThat(tests(DEBOUNCE, "debounce", "--strategy=explore", "--calls=1")).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(tests(DEBOUNCE, "debounce", "--strategy=explore", "--calls=1"))
+        .isEqualTo(ZERO_WITH_GAPS);
     assertThat(notCovered("debounce")).containsExactly("++count >= 4 true open");
     assertThat(out.toString()).contains("one call, starting as initialised");
     assertThat(functionFolder("debounce").resolve("certificates")).doesNotExist();

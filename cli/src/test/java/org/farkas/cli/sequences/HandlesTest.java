@@ -81,6 +81,7 @@ class HandlesTest extends ProjectFixture {
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
 
     source(BACKLOG.replace("int queue_push(queue *q, int value);", ""));
+    Files.writeString(folder.resolve("api.c"), IMPLEMENTATION.replace("queue_push", "queue_add"));
     assertThat(farkas("replay", results().toString())).as(said()).isOne();
     assertThat(said()).contains("some cannot be run");
   }

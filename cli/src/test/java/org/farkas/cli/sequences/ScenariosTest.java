@@ -110,7 +110,7 @@ class ScenariosTest extends CommandLineFixture {
         "--seeds=" + seeds);
 
     assertThat(errors.toString()).doesNotContain("stored test");
-assertThat(testsOf("take")).contains("take(99, &job)", "expect_int(result, 3);");
+    assertThat(testsOf("take")).contains("take(99L, &job)", "expect_int(result, 3);");
     assertThat(scenarios("take"))
         .extracting(ScenariosTest::values)
         .containsAll(old.stream().map(ScenariosTest::values).toList());

@@ -90,7 +90,9 @@ class FilesTest extends CommandLineFixture {
         .containsExactly(
             "magic: fseek(f, 0, SEEK_END) != 0 true open",
             "magic: fread(b, 1, 4, f) < 4 true open");
-    assertThat(suiteAndHeader("settings")).contains("farkas_file(\"", "v=1\\n").doesNotContain("fgets_call");
+    assertThat(suiteAndHeader("settings"))
+        .contains("farkas_file(\"", "v=1\\n")
+        .doesNotContain("fgets_call");
     assertThat(suite("magic")).contains("\\177ELF");
   }
 
@@ -497,7 +499,7 @@ class FilesTest extends CommandLineFixture {
         .containsPattern(
             "Tests that fault after reaching their target[^\n"
                 + "]*\n"
-                + "  fault_01[^\n"
+                + "  fault_late_[^\n"
                 + "]*\n"
                 + " +a stream is used after it");
   }

@@ -51,8 +51,11 @@ class WrittenArgumentsTest extends CommandLineFixture {
                 "branch"))
         .as(said())
         .isEmpty();
-    assertThat(suiteAndHeader("pointer")).contains("struct packet *to_out_struct_packet_pointer;", "struct message to_out_struct_message;");
-assertThat(testsOf("pointer")).contains(".writes_out_struct_packet_pointer = 1");
+    assertThat(suiteAndHeader("pointer"))
+        .contains(
+            "struct packet *to_out_struct_packet_pointer;",
+            "struct message to_out_struct_message;");
+    assertThat(testsOf("pointer")).contains(".writes_out_struct_packet_pointer = 1");
     assertThat(warnings()).isEmpty();
   }
 

@@ -63,7 +63,8 @@ public final class SearchResults {
 
   /** Translates what the callers of a function must ensure. */
   public static Report.PreconditionEntry precondition(String function, RequiredPrecondition found) {
-    return new Report.PreconditionEntry(function, found.subject(), found.where(), found.message(), found.kind());
+    return new Report.PreconditionEntry(
+        function, found.subject(), found.where(), found.message(), found.kind());
   }
 
   /**
@@ -80,9 +81,7 @@ public final class SearchResults {
     return new SearchResult(
         found.candidates().stream().map(each -> test(each, stored)).toList(),
         found.findings().stream().map(each -> fault(each, ranks.apply(each))).toList(),
-        found.requiredPreconditions().stream()
-            .map(each -> precondition("", each))
-            .toList(),
+        found.requiredPreconditions().stream().map(each -> precondition("", each)).toList(),
         found.mismatches().stream()
             .map(each -> new Report.MismatchEntry(each.message(), InputListing.of(each.inputs())))
             .toList(),

@@ -153,12 +153,13 @@ public record ModuleTask(
     }
     SetupCheck.problem(
             engine.source(), given.general().source().entries().preparations(), chosen.searched())
-        .ifPresent(problem -> {
-  if (options.general().isFiltered()) {
-    throw problem;
-  }
-  user.note(problem.diagnostic().message() + ", so these tests call no setup function");
-});
+        .ifPresent(
+            problem -> {
+              if (options.general().isFiltered()) {
+                throw problem;
+              }
+              user.note(problem.diagnostic().message() + ", so these tests call no setup function");
+            });
     engine.projectRemark(options.general(), program.file()).ifPresent(user::note);
     return new OpenModule(
         program.source(),

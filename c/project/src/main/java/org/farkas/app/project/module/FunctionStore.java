@@ -308,10 +308,18 @@ final class FunctionStore {
                         module.key(target),
                         new FunctionState.Proof(proof.certificate(), target.id()));
                 case Verdict.Open why -> {
- open.put(module.key(target), new FunctionState.Open(why.kind(), why.text(), why.where(), why.reason().remedy()));
- result.certificates().stream().filter(it -> FunctionResult.claims(it, target))
-   .forEach(it -> proofs.put(module.key(target), new FunctionState.Proof(it.id(), target.id())));
-}
+                  open.put(
+                      module.key(target),
+                      new FunctionState.Open(
+                          why.kind(), why.text(), why.where(), why.reason().remedy()));
+                  result.certificates().stream()
+                      .filter(it -> FunctionResult.claims(it, target))
+                      .forEach(
+                          it ->
+                              proofs.put(
+                                  module.key(target),
+                                  new FunctionState.Proof(it.id(), target.id())));
+                }
                 case Verdict.Covered _ -> {}
               }
             });

@@ -68,9 +68,11 @@ final class ModuleSuite implements UnitOutcome {
     this.replace = replace;
     this.mayTryAgain = mayTryAgain;
     this.result = result;
-SearchResult translated = module.options.general().isFiltered() ? SearchResults.ranked(result, Set.of(), verdicts::rank)
+    SearchResult translated =
+        module.options.general().isFiltered()
+            ? SearchResults.ranked(result, Set.of(), verdicts::rank)
             : SearchResults.of(result);
-this.found = translated.withPreconditions(verdicts.preconditions());
+    this.found = translated.withPreconditions(verdicts.preconditions());
     Ledger ledger = verdicts.ledger(result.candidates());
     this.unit =
         new Subject.Unit(

@@ -10,6 +10,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.generate.SearchResults;
 import org.farkas.app.project.findings.Causes;
 import org.farkas.app.project.findings.FindingRanks;
 import org.farkas.base.Deadline;
@@ -25,10 +26,8 @@ import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
-import org.farkas.app.generate.SearchResults;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
-import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
 import org.jspecify.annotations.NullMarked;
 
@@ -267,7 +266,12 @@ final class ModuleVerdicts {
             .sorted(Comparator.comparing(this::rank))
             .toList();
     List<Certificate> certificates = new ArrayList<>();
-    searches.forEach((function, search) -> search.result().certificates().forEach(each -> certificates.add(each.withId(function + "/" + each.id()))));
+    searches.forEach(
+        (function, search) ->
+            search
+                .result()
+                .certificates()
+                .forEach(each -> certificates.add(each.withId(function + "/" + each.id()))));
     StrategyResult figures =
         searches.values().stream()
             .filter(_ -> module.options.isDetailed())
@@ -285,7 +289,10 @@ final class ModuleVerdicts {
   /** What the callers of each function must ensure. */
   List<Report.PreconditionEntry> preconditions() {
     return searches.values().stream()
-        .flatMap(search -> search.result().preconditions().stream().map(each -> SearchResults.precondition(search.name(), each)))
+        .flatMap(
+            search ->
+                search.result().preconditions().stream()
+                    .map(each -> SearchResults.precondition(search.name(), each)))
         .toList();
   }
 

@@ -63,7 +63,7 @@ final class PassMerge {
     FunctionResult.Progress progress = before.progress();
     // Certificates are numbered within a pass, and an untried target may add a first pass later.
     List<Certificate> kept = interrupted ? before.certificates() : withoutBounded(before);
-Set<String> taken = kept.stream().map(Certificate::id).collect(Collectors.toSet());
+    Set<String> taken = kept.stream().map(Certificate::id).collect(Collectors.toSet());
     boolean clash = found.certificates().stream().anyMatch(each -> taken.contains(each.id()));
     String prefix = clash ? "more" + taken.size() + "-" : "";
     Map<Target, Verdict> verdicts = new HashMap<>(before.verdicts());

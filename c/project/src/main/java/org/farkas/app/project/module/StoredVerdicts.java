@@ -51,10 +51,12 @@ record StoredVerdicts(OpenModule module, Ledger scope, Fingerprint fingerprint) 
     List<Certificate> certificates =
         certificates(folder, state, byKey, state.fingerprint().equals(fingerprint));
     // A certificate about a limited number of calls leaves its targets open.
-for (Certificate each : certificates) {
+    for (Certificate each : certificates) {
       each.claims()
           .forEach(
-              claim -> verdicts.putIfAbsent(Objects.requireNonNull(byId.get(claim.target())),
+              claim ->
+                  verdicts.putIfAbsent(
+                      Objects.requireNonNull(byId.get(claim.target())),
                       new Verdict.Infeasible(each.id(), each.assumptions())));
     }
     List<RequiredPrecondition> preconditions =

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.app.delivery.names.PlannedNames;
 import org.farkas.app.generate.SearchResults;
+import org.farkas.app.search.ReadSearch;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
@@ -100,7 +101,8 @@ final class SuiteSelection {
                     .thenComparingInt(Candidate::number))
             .toList()) {
       List<Target> reasons = ledger.coveredBy(test.number()).stream().filter(done::add).toList();
-      String name = (test.clean() ? "test_" : "fault_") + test.inputs().kind().unit();
+      String prefix = ReadSearch.needsValues(test.inputs()) ? "reads_" : "test_";
+      String name = (test.clean() ? prefix : "fault_") + test.inputs().kind().unit();
       planned.add(new SuitePlan.PlannedTest(test.number(), name, reasons, test.clean()));
     }
     List<String> findingNames =
