@@ -134,7 +134,7 @@ record ReplayedUnit(
         item.path("verdict").asText().equals("covered"));
   }
 
-  /** The names of the tests whose member {@code program} has one of these values. */
+  /** The names of the tests that a result puts in one of these programs. */
   private static Set<String> tests(JsonNode result, Set<String> programs) {
     return result
         .path("tests")
