@@ -140,7 +140,7 @@ class CrossCompilerTest extends ProjectFixture {
         .containsExactly("f: a * 256 < 0 true open");
     assertThat(said()).contains("data model:", "AVR atmega328p");
     assertThat(result("f").toString()).contains("int has 16 bits on the target");
-    assertThat(results().resolve("f/certificates")).doesNotExist();
+    assertThat(functionFolder("f").resolve("certificates")).doesNotExist();
     generate(text, "--function", "f", "--criterion", "paths", "--", "-mmcu=atmega328p");
     assertThat(result("f").at("/paths/infeasible").asInt(-1)).isZero();
   }
@@ -186,7 +186,7 @@ class CrossCompilerTest extends ProjectFixture {
         """;
     assertThat(notCoveredIn(text, "--", "-march=rv32imac", "-mabi=ilp32"))
         .contains("f: p->n < 0 true infeasible");
-    assertThat(farkas("replay", results().resolve("f").toString())).as(said()).isZero();
+    assertThat(farkas("replay", results().toString())).as(said()).isZero();
   }
 
   @Test
@@ -202,7 +202,7 @@ class CrossCompilerTest extends ProjectFixture {
     generate(text, "--all", "--budget", "2s", "--", "-mcpu=cortex-m0");
     assertThat(units()).as(said()).hasSize(4);
     for (String unit : units()) {
-      assertThat(notCovered(result(unit)))
+      assertThat(notCoveredOf(unit))
           .anyMatch(each -> each.endsWith("true open"))
           .noneMatch(each -> each.endsWith("infeasible"));
     }

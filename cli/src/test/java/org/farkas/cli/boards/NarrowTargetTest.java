@@ -88,9 +88,7 @@ class NarrowTargetTest extends CommandLineFixture {
                 """))
         .isEmpty();
     assertThat(suite("heavier")).contains("-m32", "-msse2 -mfpmath=sse");
-    for (String unit : units()) {
-      assertThat(farkas("replay", results().resolve(unit).toString())).as(said()).isZero();
-    }
+    assertThat(farkas("replay", results().toString())).as(said()).isZero();
   }
 
   @Test

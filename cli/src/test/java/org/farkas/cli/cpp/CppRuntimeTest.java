@@ -146,10 +146,7 @@ class CppRuntimeTest extends CppFixture {
         .as(said())
         .isEqualTo(ZERO_WITH_GAPS);
     for (String unit : List.of("timed", "grown", "cached", "counted", "first", "handled")) {
-      assertThat(notCovered(result(unit)))
-          .as(unit)
-          .isNotEmpty()
-          .allMatch(each -> each.endsWith(" open"));
+      assertThat(notCoveredOf(unit)).as(unit).isNotEmpty().allMatch(each -> each.endsWith(" open"));
     }
   }
 

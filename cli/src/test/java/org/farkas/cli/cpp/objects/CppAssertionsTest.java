@@ -139,7 +139,7 @@ class CppAssertionsTest extends CppFixture {
   @Unstrengthened
   void whatAMethodProducesIsAssertedAndAccidentsAreNot() throws Exception {
     generated(TILL, "--function", "Till::add");
-    Path suite = results().resolve("Till_add/tests/test_Till_add.cpp");
+    Path suite = results().resolve("tests/test_unit.cpp");
 
     assertThat(suite("Till_add"))
         .contains(
@@ -168,7 +168,7 @@ class CppAssertionsTest extends CppFixture {
   @InTier(Tier.ALL)
   void privateStateIsComparedAfterCallsThatSetIt() throws Exception {
     generated(FILTER, "--function", "Filter::reset", "--strengthen=on", "--", "-std=c++11");
-    Path suite = results().resolve("Filter_reset/tests/test_Filter_reset.cpp");
+    Path suite = results().resolve("tests/test_unit.cpp");
 
     assertThat(suite("Filter_reset"))
         .contains("EXPECT_EQ(private_last_(object), 0);", "EXPECT_EQ(object.count(), 0);")
