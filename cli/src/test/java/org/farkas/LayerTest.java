@@ -82,7 +82,7 @@ class LayerTest {
     Predicate<String> namesARelease =
         Pattern.compile(
                 "(?i)\\b(fd83ee40|4939df9d|c591462f|4be7d481|ba59f508|0\\.1\\.0|legacy)\\b"
-                    + "|(earlier|older|former|previous)[\\s*/]+(releases?\\b(?! of the JDK)|Farkas)"
+                    + "|\\b(earlier|older|former|previous)[\\s*/]+(releases?\\b(?! of the JDK)|Farkas)"
                     + "|released[\\s*/]+(version|result)|\\bolder[\\s*/]+(files|manifests|formats)"
                     + "|(suites|results|certificates) of (earlier|early|older) versions")
             .asPredicate();

@@ -436,7 +436,7 @@ class CertifyCommandTest extends CertifyFixture {
     for (String[] damage :
         new String[][] {
           {whole, "{", "it is not valid JSON at line 1"},
-          {"\"format\":3", "\"format\":4", "its format is 4, this version reads 2 to 3"},
+          {"\"format\":3", "\"format\":4", "its format is 4, this version reads 3"},
           {"\"claims\"", "\"claim\"", "the member 'claims' is missing"},
           {"\"line\":", "\"line\":\"x\",\"other\":", "'line' is not an integer"},
           {"NO_UNDEFINED_BEHAVIOUR", "MAGIC", "it contains an invalid value"}

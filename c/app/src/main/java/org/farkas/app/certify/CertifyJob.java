@@ -73,7 +73,7 @@ public final class CertifyJob {
 
   /** One certificate's file. */
   private record Stored(
-      Path folder, Certificate certificate, CertificateBasis basis, int format, boolean intact) {
+      Path folder, Certificate certificate, CertificateBasis basis,  boolean intact) {
     String unit() {
       return folder.getFileName().toString();
     }
@@ -209,7 +209,7 @@ public final class CertifyJob {
               unit,
               certificate,
               basis.get(),
-              CertificateReader.readFormat(text),
+              
               CertificateDigest.intact(text)));
     } catch (DiagnosticException e) {
       refuse(folder, name, e.diagnostic().message());
@@ -246,7 +246,7 @@ public final class CertifyJob {
       files.add(file.get());
     }
     Set<Decision.Kind> marked = new HashSet<>(criterion.get().onRequest());
-    marked.remove(Decision.Kind.ENTRY); // the MC/DC criteria had no entry marks in format 2
+    marked.remove(Decision.Kind.ENTRY); // the basis says whether entries were marked
     marked.addAll(basis.marked());
     String function = stored.certificate().function();
     Optional<Postcondition> postcondition =
@@ -320,7 +320,7 @@ public final class CertifyJob {
     if (!engine.programHash(basis.flags()).equals(basis.programHash())) {
       return new CertifyResult.Refused("the source, its headers or the flags have changed");
     }
-    SourceAgreement agreement = new SourceAgreement(engine, certificate, basis, stored.format());
+    SourceAgreement agreement = new SourceAgreement(engine, certificate, basis);
     Optional<String> edited;
     try {
       edited = agreement.difference();

@@ -35,17 +35,17 @@ import org.jspecify.annotations.NullMarked;
 final class SourceAgreement {
   private final SourceModel source;
   private final Certificate certificate;
-  private final boolean oldestFormat;
+  
   private final Optional<String> obstacle;
   private final Map<String, Target> targets = new HashMap<>();
   private final Supplier<List<Assumption>> expected;
 
   SourceAgreement(
-      CheckedProgram engine, Certificate certificate, CertificateBasis basis, int format) {
+      CheckedProgram engine, Certificate certificate, CertificateBasis basis) {
     this.source = engine.source();
     this.obstacle = engine.proofObstacle(certificate.function());
     this.certificate = certificate;
-    this.oldestFormat = format == CertificateReader.OLDEST_FORMAT;
+    
     this.expected =
         () ->
             asListed(
@@ -121,7 +121,7 @@ final class SourceAgreement {
 
   /** The same file has other names in other folders. */
   private boolean isAbout(Certificate.Claim claim, Target target) {
-    return (oldestFormat || target.text().equals(claim.text()))
+    return target.text().equals(claim.text())
         && target.outcome().equals(claim.outcome())
         && target.where().line() == claim.where().line()
         && target.where().column() == claim.where().column()
@@ -143,7 +143,7 @@ final class SourceAgreement {
     return ofSource.stream()
         .filter(each -> !isNamed(each) && (each.namedByEveryProof() || !intervals))
         .filter(each -> !each.mayBeOmitted())
-        .filter(each -> !oldestFormat || each.kind() != Assumption.Kind.DATA_MODEL)
+        
         // The checker uses these ranges only if the certificate names them.
         .filter(each -> !each.subject().equals(MathRanges.SUBJECT))
         .min(Comparator.comparing(each -> !each.fixedByUser()))

@@ -44,17 +44,7 @@ import org.farkas.testcase.ShapeOptions;
 
 /** Reads certificates as {@link CertificateJson} writes them. */
 public final class CertificateReader {
-  /**
-   * Has no data model among its assumptions, and spells a condition in a macro as the macro's use.
-   */
-  public static final int OLDEST_FORMAT = 2;
-
   private CertificateReader() {}
-
-  /** The format in which a certificate was written. */
-  public static int readFormat(String text) {
-    return read(text, root -> number(root, "format"));
-  }
 
   /**
    * Reads what {@link #write} wrote.
@@ -87,10 +77,9 @@ public final class CertificateReader {
     }
     try {
       int format = number(root, "format");
-      if (format < OLDEST_FORMAT || format > CertificateJson.FORMAT) {
+      if (format != CertificateJson.FORMAT) {
         throw new JsonMembers.Damaged(
-            "its format is %d, this version reads %d to %d"
-                .formatted(format, OLDEST_FORMAT, CertificateJson.FORMAT));
+            "its format is %d, this version reads %d".formatted(format, CertificateJson.FORMAT));
       }
       return reader.apply(root);
     } catch (JsonMembers.Damaged e) {

@@ -1,5 +1,6 @@
 package org.farkas.upgrade.c;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,10 +39,21 @@ final class CachedProofs {
         .toList();
   }
 
+  /**
+   * Reads a certificate for its argument. Format 2 has the members of format 3, but other texts of
+   * claims and assumptions, so the checker cannot confirm it as it is.
+   */
+  static Certificate certificate(String text) {
+    return CertificateReader.read(
+        RecordJson.tree(text) instanceof ObjectNode root && root.path("format").asInt() == 2
+            ? root.put("format", 3).toString()
+            : text);
+  }
+
   /** Without a readable certificate, the checker tries to follow all paths. */
   private static ProofHint proof(Path file, String function, List<String> targets) {
     try {
-      Certificate old = CertificateReader.read(ProjectFiles.text(file, StandardCharsets.UTF_8));
+      Certificate old = certificate(ProjectFiles.text(file, StandardCharsets.UTF_8));
       return new ProofHint(old.function(), targets, old.argument());
     } catch (DiagnosticException _) {
       return new ProofHint(function, targets, Certificate.Exhaustion.WITHOUT_TREE);

@@ -165,7 +165,7 @@ final class FunctionFolders implements Step {
     JsonNode items = old.result().path("items");
     for (String text : old.certificates()) {
       try {
-        Certificate certificate = CertificateReader.read(text);
+        Certificate certificate = CachedProofs.certificate(text);
         ProofHint hint =
             new ProofHint(
                 certificate.function(), keys(items, certificate.id()), certificate.argument());

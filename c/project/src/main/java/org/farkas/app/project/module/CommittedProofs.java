@@ -88,7 +88,10 @@ final class CommittedProofs {
           ProofAdmission.ofCommittedProofs(
                   module.engine, options, module.provesOwnCallsOnly(function), whole, mostMillis)
               .admitted(claims(hint, ledger, options), ledger, 0);
-      return PassMerge.of(before, admitted, scope, ledger, before.tests(), PassMerge.Kind.EXTRA);
+      FunctionResult merged =
+          PassMerge.of(before, admitted, scope, ledger, before.tests(), PassMerge.Kind.EXTRA);
+      // A proof that fails must not keep the search from the targets that it has claimed.
+      return policy.checks() ? merged : merged.withoutNewOpenTargets(before);
     } catch (DiagnosticException e) {
       if (e.diagnostic().category() != Category.USER) {
         throw e;

@@ -121,6 +121,19 @@ record FunctionResult(
     return with(admitted, now);
   }
 
+  /** The same without the open verdicts that an earlier result does not have. */
+  FunctionResult withoutNewOpenTargets(FunctionResult before) {
+    Map<Target, Verdict> kept = new HashMap<>(verdicts);
+    kept.values().removeIf(Verdict.Open.class::isInstance);
+    before.verdicts.forEach(
+        (target, verdict) -> {
+          if (verdict instanceof Verdict.Open && verdicts.containsKey(target)) {
+            kept.putIfAbsent(target, verdict);
+          }
+        });
+    return with(certificates, kept);
+  }
+
   /** The same with open targets in place of all infeasible ones. */
   FunctionResult withoutProofs(String reason) {
     Verdict open = new Verdict.Open(new OpenReason.NativeMismatch(reason), SourceSpan.UNKNOWN);
