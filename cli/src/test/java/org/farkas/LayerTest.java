@@ -35,6 +35,7 @@ class LayerTest {
           "BuildFile",
           "BuildFlags",
           "CertificateReader",
+          "CheckpointKey",
           "InputsFile",
           "InstalledSuite",
           "ModuleHeader",
@@ -81,10 +82,10 @@ class LayerTest {
   void onlyUpgradeKnowsEarlierReleases() throws IOException {
     Predicate<String> namesARelease =
         Pattern.compile(
-                "(?i)\\b(fd83ee40|4939df9d|c591462f|4be7d481|ba59f508|0\\.1\\.0|legacy)\\b"
-                    + "|\\b(earlier|older|former|previous)[\\s*/]+(releases?\\b(?! of the JDK)|Farkas)"
-                    + "|released[\\s*/]+(version|result)|\\bolder[\\s*/]+(files|manifests|formats)"
-                    + "|(suites|results|certificates) of (earlier|early|older) versions")
+                "(?i)\\b(fd83ee40|4939df9d|c591462f|4be7d481|ba59f508|0\\.1\\.0|legacy)\\b|\\b(earlier|older|former|previous)[\\s*/]+(releases?\\b(?!"
+                    + " of the JDK)|Farkas)"
+                    + "|released[\\s*/]+(version|result)|\\bolder[\\s*/]+(files|manifests|formats)|(suites|results|certificates)"
+                    + " of (earlier|early|older) versions")
             .asPredicate();
     assertThat("// Older files lack it.").matches(namesARelease);
     List<String> naming = new ArrayList<>();

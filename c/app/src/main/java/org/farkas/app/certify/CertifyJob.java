@@ -73,7 +73,7 @@ public final class CertifyJob {
 
   /** One certificate's file. */
   private record Stored(
-      Path folder, Certificate certificate, CertificateBasis basis,  boolean intact) {
+      Path folder, Certificate certificate, CertificateBasis basis, boolean intact) {
     String unit() {
       return folder.getFileName().toString();
     }
@@ -205,12 +205,8 @@ public final class CertifyJob {
         return Optional.empty();
       }
       return Optional.of(
-          new Stored(
-              unit,
-              certificate,
-              basis.get(),
-              
-              CertificateDigest.intact(text)));
+          new Stored(unit, certificate, basis.get(), CertificateDigest.intact(text)));
+
     } catch (DiagnosticException e) {
       refuse(folder, name, e.diagnostic().message());
       return Optional.empty();

@@ -14,7 +14,6 @@ import org.farkas.app.CheckedProgram;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
-import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.catalog.Criteria;
@@ -35,17 +34,16 @@ import org.jspecify.annotations.NullMarked;
 final class SourceAgreement {
   private final SourceModel source;
   private final Certificate certificate;
-  
+
   private final Optional<String> obstacle;
   private final Map<String, Target> targets = new HashMap<>();
   private final Supplier<List<Assumption>> expected;
 
-  SourceAgreement(
-      CheckedProgram engine, Certificate certificate, CertificateBasis basis) {
+  SourceAgreement(CheckedProgram engine, Certificate certificate, CertificateBasis basis) {
     this.source = engine.source();
     this.obstacle = engine.proofObstacle(certificate.function());
     this.certificate = certificate;
-    
+
     this.expected =
         () ->
             asListed(
@@ -143,7 +141,7 @@ final class SourceAgreement {
     return ofSource.stream()
         .filter(each -> !isNamed(each) && (each.namedByEveryProof() || !intervals))
         .filter(each -> !each.mayBeOmitted())
-        
+
         // The checker uses these ranges only if the certificate names them.
         .filter(each -> !each.subject().equals(MathRanges.SUBJECT))
         .min(Comparator.comparing(each -> !each.fixedByUser()))

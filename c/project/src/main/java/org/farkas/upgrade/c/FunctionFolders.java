@@ -33,7 +33,6 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.ProofHint;
-import org.farkas.certificate.json.CertificateReader;
 import org.farkas.certificate.json.ProofHintJson;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.report.json.ProjectJson;

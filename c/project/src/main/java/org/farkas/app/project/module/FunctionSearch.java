@@ -449,6 +449,7 @@ final class FunctionSearch implements SearchPasses.Unit {
    */
   void proveAgain(Set<Target> knownOpen) {
     List<String> provers = module.suite().proversOf(name);
+    FunctionResult before = result;
     Predicate<Target> due = it -> !knownOpen.contains(it) && !result.verdicts().containsKey(it);
     long millis =
         policy.checks()
@@ -465,6 +466,9 @@ final class FunctionSearch implements SearchPasses.Unit {
             () -> pass(scope.only(targets), prover, time.budget(millis), 1, PassMerge.Kind.EXTRA));
         result = result.withStages(EnumSet.of(Stage.RESTORE));
       }
+    }
+    if (!provers.isEmpty() && !policy.checks()) {
+      adopt(result.withoutNewOpenTargets(before)); // the search may still find tests for them
     }
   }
 
