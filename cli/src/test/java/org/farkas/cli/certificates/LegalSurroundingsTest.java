@@ -231,6 +231,22 @@ class LegalSurroundingsTest extends CommandLineFixture {
   }
 
   @Test
+  void aHelperThatACallbackReachesHasNoProofFromOneCaller() throws IOException {
+    String text =
+        """
+        void each(int (*visit)(int));
+        static int large(int x) { if (x > 5) return 1; return 0; }
+        static int visit(int x) { return large(x); }
+        int unit(void) { each(visit); return large(1); }
+        """;
+
+    assertThat(generate(text, "--function=unit", "--budget=2s")).as(said()).isLessThan(1);
+
+    assertThat(itemsOf(result("unit"), "large")).isNotEmpty();
+    assertThat(notCovered(result("unit"))).noneMatch(it -> it.endsWith("infeasible"));
+  }
+
+  @Test
   void aMutantIsNotEquivalentIfACalleeCanShowTheDifference() throws IOException {
     String text =
         """

@@ -101,14 +101,10 @@ class CriteriaTest extends CommandLineFixture {
             "  branch: 6 of 6 targets covered, 0 infeasible, 0 open",
             "  condition-decision: 21 of 22 targets covered, 1 infeasible, 0 open",
             "  MC/DC (masking): 16 of 17 targets covered, 1 infeasible, 0 open");
-    String suite = suite("f");
-    assertThat(suite).containsPattern("\\.c:\\d+:\\d+: .* is true\n");
-    for (String comment : suite.split("First test to cover:")) {
-      assertThat(comment.lines().filter(line -> line.endsWith(" is true"))).doesNotHaveDuplicates();
-    }
-    int code = farkas("replay", results().toString());
-    assertThat(code).as(out.toString()).isLessThan(2);
-    assertThat(out.toString()).contains("37 of 39 targets covered");
+    assertThat(result.get("tests"))
+        .allSatisfy(test -> assertThat(test.get("covers")).isNotEmpty().doesNotHaveDuplicates());
+    assertThat(farkas("replay", results().toString())).as(said()).isZero();
+    assertThat(said()).contains("37 of 39 targets covered");
   }
 
   @Test

@@ -34,7 +34,7 @@ class LongDoubleTest extends CommandLineFixture {
         .as(said())
         .isEmpty();
     assertThat(said()).doesNotContain("mismatch");
-    assertThat(suite("tenth")).contains("tenth(0.1L)");
+    assertThat(suite("tenth")).containsPattern("tenth\\w*\\(0\\.1L[,)]");
   }
 
   @Test

@@ -23,6 +23,11 @@ class OddSourcesTest extends CommandLineFixture {
     super(300_000);
   }
 
+  /** The file in which a long suite has its stubs and declarations. */
+  private String header() throws IOException {
+    return Files.readString(results().resolve("tests/test_unit.h"));
+  }
+
   /** The suite keeps them quiet, by names that end in "=" or have a value. */
   @Test
   void compilersMayWarnOfLimitsAndOfKindsOfOneThing() throws IOException {
@@ -99,7 +104,7 @@ class OddSourcesTest extends CommandLineFixture {
                 "statement"))
         .as(said())
         .isEmpty();
-    assertThat(suite("f")).contains("volatile struct r (*more)[3]", "char *volatile *texts");
+    assertThat(header()).contains("volatile struct r (*more)[3]", "char *volatile *texts");
   }
 
   /** Their scope is the function: no test can name them. */
@@ -193,9 +198,7 @@ class OddSourcesTest extends CommandLineFixture {
             "--with",
             other.toString());
     assertThat(code).as(said()).isZero();
-    assertThat(Files.readString(results().resolve("tests/test_unit.h")) + suite("f"))
-        .contains("extern int level;")
-        .doesNotContain("not compared");
+    assertThat(header() + suite("f")).contains("extern int level;").doesNotContain("not compared");
   }
 
   /** For tests they are bytes. */
@@ -230,7 +233,8 @@ class OddSourcesTest extends CommandLineFixture {
         .filteredOn(test -> !test.get("id").asText().contains("with_pointer"))
         .extracting(test -> test.get("program").asText())
         .containsOnly("compared");
-    assertThat(suite("nameless")).contains("(farkas_object_two, unsigned char [8], {[4] = 9})");
+    assertThat(suite("nameless"))
+        .contains("unsigned char farkas_object_two[8]", "farkas_changed(farkas_object_two[4]), 9)");
     assertThat(said()).contains("the type of 'three' has no usable name and contains pointers");
   }
 
@@ -302,7 +306,7 @@ class OddSourcesTest extends CommandLineFixture {
                 "branch"))
         .as(said())
         .isEmpty();
-    assertThat(suite("f")).contains("\nvoid sincos(double ");
+    assertThat(header()).contains("\nvoid sincos(double ");
   }
 
   /** Compilers warn of calls that attributes of the source forbid; tests make some on purpose. */
