@@ -32,7 +32,6 @@ class LayerTest {
       List.of(
           "AddedLater",
           "AssumptionTemplate",
-          "BuildFile",
           "BuildFlags",
           "CertificateReader",
           "CheckpointKey",
@@ -40,16 +39,13 @@ class LayerTest {
           "InstalledSuite",
           "ModuleHeader",
           "OptionSources",
-          "OutputFolder",
           "PathsUnit",
           "PreparedEntries",
           "ResultJson",
           "ResumedFlags",
-          "RunJob",
           "SourceAgreement",
           "StoredTest",
-          "Suite",
-          "TargetResult");
+          "Suite");
 
   @TestFactory
   Stream<DynamicTest> theProductKeepsTo() {

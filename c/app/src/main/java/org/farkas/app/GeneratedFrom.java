@@ -12,39 +12,27 @@ import org.farkas.frontend.clang.driver.FlagPaths;
  * Where results were generated, so that the files of their program are found again, by the names
  * under which the user gave them.
  *
- * @param folder in which {@code farkas generate} was run
- * @param anchored whether it is the root of a project; then the working folder means nothing
+ * @param folder the root of their project
  */
-public record GeneratedFrom(Path folder, boolean anchored) {
+public record GeneratedFrom(Path folder) {
   /** The flag by which {@code __FILE__} is the same wherever the files lie. */
   public static final String PREFIX_MAP = "-fmacro-prefix-map=";
 
   /** The folder as the results in a function's folder have stored it; see {@link StoredPaths}. */
   public static GeneratedFrom of(String stored, Path results) {
-    Path folder = Path.of(stored);
-    return folder.isAbsolute()
-        ? new GeneratedFrom(folder, false)
-        : new GeneratedFrom(ProjectFiles.real(results).resolve(folder).normalize(), true);
+    return new GeneratedFrom(ProjectFiles.real(results).resolve(stored).normalize());
   }
 
-  /** The file that a name means here, or meant there. */
+  /** The file that a name means in the project, if it exists. */
   public Optional<Path> find(Path name) {
-    return Optional.of(name)
-        .filter(here -> !anchored && Files.exists(here))
-        .or(() -> Optional.of(folder.resolve(name)).filter(Files::exists));
+    return Optional.of(folder.resolve(name)).filter(Files::exists);
   }
 
   /**
-   * The compiler's flags for a file that was found: as they are if it is here, with the names of
-   * files as they were meant if it is there. The program's own names for its files ({@code
-   * __FILE__}) are then those that it had there.
-   *
-   * @param name of the file, as the user gave it
+   * The compiler's flags of the project, as they read in any folder. The program's own names for
+   * its files ({@code __FILE__}) start at the root.
    */
-  public List<String> flags(List<String> given, Path name) {
-    if (!anchored && Files.exists(name)) {
-      return given;
-    }
+  public List<String> flags(List<String> given) {
     List<String> flags = new ArrayList<>(FlagPaths.beneath(given, folder));
     flags.add(PREFIX_MAP + folder + "/=");
     return flags;

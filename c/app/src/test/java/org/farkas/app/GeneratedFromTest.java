@@ -15,19 +15,12 @@ class GeneratedFromTest {
   @Test
   void whatIsFoundThereHasTheFlagsAndTheNamesThatItHadThere() throws IOException {
     Files.writeString(there.resolve("only_there.c"), "");
-    GeneratedFrom from = new GeneratedFrom(there, false);
+    GeneratedFrom from = new GeneratedFrom(there);
     Path name = Path.of("only_there.c");
     assertThat(from.find(name)).contains(there.resolve(name));
-    assertThat(from.flags(List.of("-Iinc"), name))
+    assertThat(from.find(Path.of("missing.c"))).isEmpty();
+    assertThat(from.flags(List.of("-Iinc")))
         .containsExactly("-I" + there.resolve("inc"), "-fmacro-prefix-map=" + there + "/=");
-  }
-
-  @Test
-  void whatIsFoundHereHasItsFlagsAsTheyAre() throws IOException {
-    Path here = Files.writeString(there.resolve("unit.c"), "");
-    assertThat(new GeneratedFrom(Path.of("/nowhere"), false).flags(List.of("-Iinc"), here))
-        .containsExactly("-Iinc");
-    assertThat(new GeneratedFrom(there, false).find(Path.of("missing.c"))).isEmpty();
   }
 
   @Test

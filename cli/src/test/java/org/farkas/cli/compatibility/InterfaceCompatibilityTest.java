@@ -17,6 +17,13 @@ import org.junit.jupiter.api.Test;
 /** The farkas.yaml keys, JSON members and codes of release 0.1.0 still exist. */
 @InTier(Tier.FAST)
 class InterfaceCompatibilityTest extends CompatibilityFixture {
+  /** The commands that had these errors now succeed. */
+  private static final Set<String> NO_LONGER_ERRORS =
+      Set.of("no-function-chosen", "output-of-another-unit");
+
+  /** Deeper members belong to a definition that contains itself. */
+  private static final int MAX_DEPTH = 8;
+
   @Test
   void unknownFlagsAndValuesAreReportedBeforeAMissingFile() {
     for (String command : List.of("generate", "list", "replay", "certify")) {
@@ -34,19 +41,21 @@ class InterfaceCompatibilityTest extends CompatibilityFixture {
 
   @Test
   void aConfigurationWithEveryKeyGivesTheStoredVerdicts() throws IOException {
-    for (String file : List.of("configured/unit.c", "configured/device.c")) {
-      assertThat(farkas("generate", copied(file), "--out", copied("new"))).as(said()).isLessThan(2);
-    }
     for (String unit : List.of("scalars", "pointers", "variadic", "enumerated", "stateful")) {
+      // The functions have different criteria and frameworks, so each needs its own folder.
       JsonNode stored = storedResult("configured/out/" + unit);
-      JsonNode current = result(folder.resolve("new"), unit);
+      String file = copied(stored.at("/unit/file").asText());
+      assertThat(farkas("generate", file, "--function", unit, "--out", copied("new/" + unit)))
+          .as(said())
+          .isLessThan(2);
+      JsonNode current = result(folder.resolve("new/" + unit), unit);
       assertKeeps(stored, current);
       for (String member :
           List.of("/criterion", "/strategy", "/seed", "/precondition", "/paths/aliases")) {
         assertThat(current.at(member)).as(unit + member).isEqualTo(stored.at(member));
       }
     }
-    assertThat(folder.resolve("new/scalars/tests/run_test_scalars.c")).as("framework").exists();
+    assertThat(folder.resolve("new/scalars/tests/run_test_unit.c")).as("framework").exists();
   }
 
   /** The schema also has the members that no stored result contains. */
@@ -63,6 +72,7 @@ class InterfaceCompatibilityTest extends CompatibilityFixture {
   void everyErrorCodeAndExitCodeIsDocumented() throws IOException {
     String page = Files.readString(Path.of("../docs/reference/errors.md"));
     assertThat(Files.readAllLines(RELEASE.resolve("error-codes.txt")))
+        .filteredOn(code -> !NO_LONGER_ERRORS.contains(code))
         .isNotEmpty()
         .allMatch(code -> page.contains("| `" + code + "` |"));
     assertThat(List.of(0, 1, 2, 3, 4, 5, 130)).allMatch(code -> page.contains("| " + code + " |"));
@@ -76,7 +86,9 @@ class InterfaceCompatibilityTest extends CompatibilityFixture {
   }
 
   private static Set<String> declaredMembers(JsonNode root, JsonNode schema, String path) {
-    if (schema.has("$ref")) {
+    if (path.chars().filter(it -> it == '/').count() > MAX_DEPTH) {
+      return Set.of();
+    } else if (schema.has("$ref")) {
       return declaredMembers(root, root.at(schema.get("$ref").asText().substring(1)), path);
     }
     Set<String> members = new TreeSet<>(Set.of(path));

@@ -21,7 +21,7 @@ class StoredKindsTest extends CommandLineFixture {
     JsonNode result = result("unit");
     assertThat(result.findValuesAsText("faultKind")).containsExactly("NULL_FROM_STUB");
     assertThat(result.at("/requiredPreconditions/0/kind").asText()).isEqualTo("NOT_NULL");
-    assertThat(explained(2)).contains("--callees real if the real function never returns NULL");
+    assertThat(explained(2)).contains("--with FILE if the real function never returns NULL");
   }
 
   @Test

@@ -18,7 +18,6 @@ import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.base.OwnedFiles;
-import org.farkas.base.ProjectFiles;
 
 /**
  * A folder of results. {@link OwnedFiles} keeps the user's files in it safe. In addition, a file in
@@ -80,29 +79,9 @@ public record OutputFolder(Path folder, String unit, boolean force) {
     if (force || manifest.unit().isEmpty()) {
       return;
     }
-    if (!isOfThisUnit(manifest.unit())) {
-      throw DiagnosticException.user(
-          "output-of-another-unit",
-          "%s holds the results of %s".formatted(folder, manifest.unit()),
-          "choose another folder with --out, or use --force to replace them");
-    }
     for (String path : manifest.paths()) {
       requireUnedited(path, manifest);
     }
-  }
-
-  /** Older manifests name the source by its absolute path, which is gone in another checkout. */
-  private boolean isOfThisUnit(String stored) {
-    int colon = stored.lastIndexOf(':');
-    if (!stored.startsWith("/") || colon < 0 || !unit.endsWith(stored.substring(colon))) {
-      return stored.equals(unit);
-    }
-    Path before = Path.of(stored.substring(0, colon));
-    Path now =
-        ProjectFiles.real(folder).resolve(unit.substring(0, unit.lastIndexOf(':'))).normalize();
-    return Files.exists(before)
-        ? ProjectFiles.real(before).equals(ProjectFiles.real(now))
-        : before.endsWith(now.getFileName());
   }
 
   /**

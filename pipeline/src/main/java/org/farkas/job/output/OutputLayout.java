@@ -27,7 +27,7 @@ public record OutputLayout(Path folder) implements OwnedFiles.Evidence {
   public static final String REPORT_STAMP = ".farkas-results";
 
   private static final String RESULTS =
-      "(build|module|outline|result|scope|state|stubbed|subject|unfinished)\\.json"
+      "(module|outline|result|scope|state|stubbed|subject|unfinished)\\.json"
           + "|tests/inputs\\.json|certificates/[a-z][a-z\\d-]*-\\d+\\.json";
 
   private static final Pattern OF_UNIT = Pattern.compile(RESULTS + "|paths\\.jsonl");

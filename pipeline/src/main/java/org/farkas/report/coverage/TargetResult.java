@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A target with one verdict from all results that have it.
  *
- * @param key as in {@code result.json}; empty in results of release 0.1.0
+ * @param key as in {@code result.json}
  * @param kind as in {@code result.json}; any word is allowed
  * @param condition the letter of its condition in the truth table; or empty
  * @param deciding whether the outcome counts only where it decides the decision, as in MC/DC

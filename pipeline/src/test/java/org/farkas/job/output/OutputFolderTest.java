@@ -92,13 +92,6 @@ class OutputFolderTest {
   }
 
   @Test
-  void theResultsOfAnotherUnitAreNotReplaced() {
-    folder("a.c:f", false).write(List.of(file("a", "1")));
-    assertFails(() -> folder("b.c:f", false).check(), Category.USER, "output-of-another-unit");
-    folder("b.c:f", true).check();
-  }
-
-  @Test
   void aRunThatDiedBetweenTwoWritesLeavesNothingThatLooksEdited() throws IOException {
     folder("u", false).write(List.of(file("a", "1"), file("b", "1")));
     // the second run announced its files, wrote one of them and died

@@ -30,7 +30,7 @@ import org.farkas.report.ModuleReport;
 import org.farkas.report.coverage.Proof;
 import org.jspecify.annotations.NullMarked;
 
-/** The stored result of a function or a module of C or C++, for reports. */
+/** The stored result of a module of C or C++, for reports. */
 @NullMarked
 public final class CResult implements ResultLanguage {
   private final Path folder;
@@ -38,11 +38,10 @@ public final class CResult implements ResultLanguage {
   private final JsonNode result;
   private final CertificateChecks checks;
 
-  /** Holds {@code inputs.json} of the unit or of one of the module's functions. */
+  /** Holds {@code inputs.json} of one of the module's functions. */
   private final Path inputsFolder;
 
   private final JsonNode inputs;
-  private final boolean module;
 
   /** Whether the run accepts the options that only C has: to link files, and to repeat calls. */
   private final boolean plainC;
@@ -56,7 +55,6 @@ public final class CResult implements ResultLanguage {
     this.inputsFolder =
         ResultFolders.holding(folder, InputsFile.PATH).stream().findFirst().orElse(folder);
     this.inputs = RecordJson.tree(inputsFolder.resolve(InputsFile.PATH));
-    this.module = result.at("/unit/function").asText().isEmpty();
     this.plainC = !result.path("language").asText().equals("c++");
   }
 
@@ -77,9 +75,6 @@ public final class CResult implements ResultLanguage {
   public Origin origin() {
     JsonNode settings = inputs.path("settings");
     List<String> options = new ArrayList<>();
-    if (!module && !settings.path("scope").asText("").isEmpty()) {
-      options.add("--scope " + settings.path("scope").asText());
-    }
     settings.path("others").asText().lines().forEach(it -> options.add("--with " + Shell.word(it)));
     if (settings.path("wrap").asBoolean()) {
       options.add("--wrap");
@@ -108,7 +103,7 @@ public final class CResult implements ResultLanguage {
 
   @Override
   public String advice(OpenReason.Kind kind, Remedy remedy) {
-    String narrow = ofFunction("--range X=LOW..HIGH", "'range'") + " to narrow the inputs";
+    String narrow = inSection("'range'") + " to narrow the inputs";
     if (remedy.kind() == Remedy.Kind.CALLEE) {
       return remedy.input().isEmpty()
           ? setUp("sets the function pointer")
@@ -146,31 +141,25 @@ public final class CResult implements ResultLanguage {
 
   @Override
   public String advice(RunFault.Kind fault) {
-    String options =
-        ofFunction("--range, --length or --not-null", "'range', 'length' or 'not-null'");
+    String options = inSection("'range', 'length' or 'not-null'");
     return fault == RunFault.Kind.NULL_FROM_STUB
         ? link("if the real function never returns NULL")
         : OTHER_TEST + ", or exclude its inputs with " + options;
   }
 
   private String forBound(Remedy remedy) {
-    boolean main = result.at("/unit/function").asText().equals("main");
     return switch (remedy.kind()) {
       case LENGTH, STRING ->
           (remedy.input().isEmpty() ? inSection("'" + remedy.key() + "'") : remedy.option())
               + ", with the largest size that callers pass";
-      case ALIAS ->
-          ofFunction("--alias P,Q", "'alias'")
-              + " for pointers that may point into the same object";
+      case ALIAS -> inSection("'alias'") + " for pointers that may point into the same object";
       case CALLS ->
-          plainC && !main && !result.path("paths").isObject()
-              ? ofFunction("--calls N", "'calls'")
-                  + ", so that a test can call the function several times"
+          plainC && !result.path("paths").isObject()
+              ? inSection("'calls'") + ", so that a test can call the function several times"
               : JUSTIFY;
       case LARGER_INPUT -> "a longer --budget; else " + JUSTIFY;
       case GENERAL, GENERATE, TARGET, ACCEPT, CALLEE, STATE, NONE ->
-          ofFunction("--range X=LOW..HIGH or --length P=N", "'range' or 'length'")
-              + " to limit loops and inputs, or a longer --budget";
+          inSection("'range' or 'length'") + " to limit loops and inputs, or a longer --budget";
     };
   }
 
@@ -180,22 +169,17 @@ public final class CResult implements ResultLanguage {
   }
 
   private String setUp(String purpose) {
-    String option = ofFunction("--setup FUNCTION", "'setup'");
+    String option = inSection("'setup'");
     return plainC
         ? "%s, with a function that %s; else %s".formatted(option, purpose, JUSTIFY)
         : JUSTIFY;
   }
 
   private String link(String when) {
-    String option = module ? "--callees real" : "--with FILE";
-    return plainC ? "%s %s; else %s".formatted(option, when, JUSTIFY) : JUSTIFY;
+    return plainC ? "--callees real or --with FILE %s; else %s".formatted(when, JUSTIFY) : JUSTIFY;
   }
 
-  /** In a project run, an option of the command line would apply to every function. */
-  private String ofFunction(String options, String keys) {
-    return module ? inSection(keys) : options;
-  }
-
+  /** An option of the command line would apply to every function of the run. */
   private static String inSection(String keys) {
     return keys + " for the function in farkas.yaml";
   }

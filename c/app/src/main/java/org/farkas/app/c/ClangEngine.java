@@ -24,7 +24,6 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.config.InputHints;
-import org.farkas.app.delivery.BuildFile;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TriedSuite;
@@ -624,7 +623,6 @@ public final class ClangEngine implements UnitEngine {
       List<OutputFile> files = new ArrayList<>();
       files.add(InputsFile.of(delivery, this, programs.remarks(), paths));
       files.addAll(programs.files());
-      suite.build().map(BuildFile::of).ifPresent(files::add);
       if (!programs.files().isEmpty()) {
         files.add(OutputFile.text("tests/" + Confinement.SOURCE, Confinement.text(), false));
       }

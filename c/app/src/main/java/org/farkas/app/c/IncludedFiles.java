@@ -97,7 +97,7 @@ public final class IncludedFiles {
             .map(Path::of)
             .map(found)
             .toList(),
-        origin.flags(suite.flags(), suite.file()),
+        origin.flags(suite.flags()),
         new MarkRequest(Set.of()),
         EntryRequest.DIRECT.with(suite.cpp()),
         Boolean.parseBoolean(suite.settings().get(InputsFile.WRAP)),

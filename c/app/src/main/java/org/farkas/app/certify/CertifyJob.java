@@ -232,11 +232,7 @@ public final class CertifyJob {
     for (String name : Stream.concat(Stream.of(basis.file()), basis.others().stream()).toList()) {
       Optional<Path> file = there.find(Path.of(name));
       if (file.isEmpty()) {
-        refuse(
-            stored,
-            "there is no file "
-                + name
-                + ": run this command in the folder where you ran 'farkas generate'");
+        refuse(stored, "there is no file " + name + ": restore it, or run 'farkas generate' again");
         return Optional.empty();
       }
       files.add(file.get());
@@ -252,7 +248,7 @@ public final class CertifyJob {
         new SourceRequest(
             files.getFirst(),
             files.subList(1, files.size()),
-            there.flags(basis.flags(), Path.of(basis.file())),
+            there.flags(basis.flags()),
             new MarkRequest(marked, postcondition),
             entries(function, basis).with(basis.cpp()),
             basis.wrap(),

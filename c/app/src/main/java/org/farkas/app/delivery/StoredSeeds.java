@@ -170,7 +170,6 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
             !Files.isRegularFile(file)
                 || file.endsWith(ResultJson.FILE_NAME)
                 || file.endsWith(Outline.FILE_NAME)
-                || file.endsWith(BuildFile.NAME)
                 || file.endsWith(ProjectJson.FILE_NAME)
                 || file.endsWith(JustificationHistory.FILE_NAME)
                 || file.endsWith(LastRun.FILE_NAME)

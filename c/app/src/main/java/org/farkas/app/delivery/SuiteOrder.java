@@ -84,7 +84,7 @@ public record SuiteOrder(
         .orElse(test);
   }
 
-  /** The suite of a module whose program was opened by {@link GeneratedFrom#anchored}. */
+  /** The suite of a module whose program was opened by {@link GeneratedFrom#flags}. */
   public static SuiteOrder ofModule(
       String module,
       Path folder,

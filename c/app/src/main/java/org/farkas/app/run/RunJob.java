@@ -138,7 +138,7 @@ public record RunJob(Path out, Optional<Board> board, UserInterface user, Budget
     }
     return build.needsUnity() || !build.pkgConfig().isEmpty()
         ? "boards run only plain C suites; generate with --framework plain"
-        : "the suite is from an older Farkas, or its table of tests was edited; generate it again";
+        : "the suite has no table of tests that a board can run; generate it again";
   }
 
   /** A Java suite, or one whose build is not known. */

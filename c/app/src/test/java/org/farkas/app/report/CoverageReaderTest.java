@@ -56,15 +56,14 @@ class CoverageReaderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "caller, infeasible, infeasible, INFEASIBLE",
-    "caller, infeasible, open, OPEN",
-    "helper, infeasible, open, INFEASIBLE",
-    "helper, infeasible, covered, COVERED",
-    "caller, open, covered, COVERED"
+    "infeasible, infeasible, INFEASIBLE",
+    "infeasible, open, OPEN",
+    "infeasible, covered, COVERED",
+    "open, covered, COVERED"
   })
-  void aProofForOneCallerDecidesNothingForAnother(
-      String unit, String first, String second, Status merged) throws IOException {
-    result(unit, "case", first, "");
+  void aProofInOneModuleDecidesNothingForAnother(String first, String second, Status merged)
+      throws IOException {
+    result("one", "case", first, "");
     result("other", "case", second, "");
     assertThat(target().status()).isEqualTo(merged);
   }
@@ -86,9 +85,9 @@ class CoverageReaderTest {
             + " --length p=N, with",
         "bound | bound: x: try `string: {\\\"s->t\\\": N}` for function g in farkas.yaml | `string:"
             + " {\"s->t\": N}` for function g in",
-        "bound | bound: may need aliased inputs | --alias P,Q",
+        "bound | bound: may need aliased inputs | for pointers that may point into",
         "approximation | approximation: an unknown value | --with FILE",
-        "bound | bound: initial state of n: one call | --calls N",
+        "bound | bound: initial state of n: one call | so that a test can call",
         "bound | bound: capacity of *argument 1 of fill->at: at most 8 | a longer --budget",
         "budget | budget: time ran out | a longer --budget",
         "newer kind | something | a justification"
@@ -108,7 +107,7 @@ class CoverageReaderTest {
       delimiter = '|',
       value = {
         "LENGTH | p->next | --length 'p->next=N', with",
-        "CALLS | '' | --calls N",
+        "CALLS | '' | so that a test can call",
         "GENERAL | '' | to limit loops",
         "NEWER | '' | to limit loops"
       })

@@ -53,7 +53,7 @@ final class Reference {
                   () ->
                       DiagnosticException.user(
                           "file-missing", "there is no file " + inputs.file(), ""));
-      return new Request(file, origin.flags(inputs.flags(), inputs.file()), criterion.onRequest());
+      return new Request(file, origin.flags(inputs.flags()), criterion.onRequest());
     }
 
     /** Empty if the file has neither decisions nor marks. */

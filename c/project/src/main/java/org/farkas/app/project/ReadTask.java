@@ -98,7 +98,7 @@ public record ReadTask(
     return new SourceRequest(
         folder.resolve(file),
         linked().stream().map(folder::resolve).toList(),
-        new GeneratedFrom(folder, true).flags(flags(), Path.of(file)),
+        new GeneratedFrom(folder).flags(flags()),
         asked.marks(),
         asked
             .entries()

@@ -47,9 +47,7 @@ record FileCode(Input input, PlainBitcode bitcode, Map<String, Definition> defin
       Path file = Path.of(input.file());
       PlainBitcode bitcode =
           PlainBitcode.forProofs(
-              root.resolve(file),
-              new GeneratedFrom(root, true).flags(input.flags(), file),
-              scratch);
+              root.resolve(file), new GeneratedFrom(root).flags(input.flags()), scratch);
       return new FileCode(input, bitcode, Definitions.of(bitcode.bitcode(), input.prefix()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

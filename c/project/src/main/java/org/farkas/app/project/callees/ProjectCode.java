@@ -128,7 +128,7 @@ public final class ProjectCode implements AutoCloseable {
 
   private Optional<CalleeFile> compile(ModuleSource file) {
     DebugLog.log("compiling the callees in %s", file.file());
-    List<String> flags = new GeneratedFrom(root, true).flags(file.flags(), file.file());
+    List<String> flags = new GeneratedFrom(root).flags(file.flags());
     try {
       return Optional.of(
           new CalleeFile(file, PlainBitcode.of(root.resolve(file.file()), flags, scratch())));
