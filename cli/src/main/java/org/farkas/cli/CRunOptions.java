@@ -227,7 +227,11 @@ record CRunOptions(
 
   /** The options of one file. Their {@code general()} has the functions that are chosen. */
   ModuleOptions module(Path file) {
-    FileSettings settings = FileSettings.of(configuration, file).forSuiteOf(functions());
+    FileSettings listed = FileSettings.of(configuration, file);
+    FileSettings settings =
+        configuration.given().get(Options.ALL)
+            ? listed.forSuiteOfAll()
+            : listed.forSuiteOf(functions());
     Map<String, Settings> own = settings.byFunction();
     SourceRequest request = request(file, settings.general(), own);
     GenerateOptions general =
@@ -241,7 +245,7 @@ record CRunOptions(
         .flatMap(each -> each.contract().samples().stream())
         .flatMap(samples -> samples.warnings().stream())
         .forEach(warning -> notes.accept("warning: " + warning));
-    if (functions().isEmpty()) {
+    if (!choosesFunctions()) {
       options.forEach(
           (function, each) -> {
             if (!each.criterion().name().equals(general.criterion().name())) {
@@ -285,7 +289,7 @@ record CRunOptions(
     List<Settings> tested = new ArrayList<>();
     own.forEach(
         (function, each) -> {
-          if (functions.contains(function)) {
+          if (functions.contains(function) || general.get(Options.ALL)) {
             tested.add(
                 each.filter(it -> it.isFromFile() || !it.option().equals(Options.POSTCONDITION)));
           }

@@ -75,8 +75,17 @@ record FileSettings(
               it -> it.option().equals(Options.POSTCONDITION) || !RunRecord.isOfFunction(it));
       return new FileSettings(given, layered(ofFile, ofSuite), ofFunctions, places);
     }
-    List<Settings> sections =
-        functions.stream().map(it -> ofFunctions.getOrDefault(it, Settings.NONE)).toList();
+    return withCriteriaOf(
+        functions.stream().map(it -> ofFunctions.getOrDefault(it, Settings.NONE)).toList());
+  }
+
+  /** The same for {@code --all}, which also tests the functions without a section. */
+  FileSettings forSuiteOfAll() {
+    return withCriteriaOf(
+        Stream.concat(Stream.of(Settings.NONE), ofFunctions.values().stream()).toList());
+  }
+
+  private FileSettings withCriteriaOf(List<Settings> sections) {
     if (sections.stream().noneMatch(it -> it.has(Options.CRITERION))) {
       return this;
     }

@@ -15,6 +15,7 @@ import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.library.LibraryOptions;
 import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Shell;
@@ -87,6 +88,9 @@ record ProjectCommand(Session session, CRunOptions options) {
     RunConfiguration configuration = options.configuration();
     check(configuration.settings());
     TerminalConsole console = session.console();
+    if (!options.path().isAbsolute()) {
+      console.showRelative(ProjectSources.home(options.path()));
+    }
     CommittedFolder committed = new CommittedFolder(configuration.settings().get(Options.OUT));
     List<String> flags = StoredFlags.asStored(options.clangFlags(), committed.out());
     ProjectOptions project =

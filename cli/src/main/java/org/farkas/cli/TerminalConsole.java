@@ -13,6 +13,8 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
@@ -42,6 +44,9 @@ public final class TerminalConsole implements UserInterface {
 
   /** By the text of a temporary copy's path, that of the folder that the user knows. */
   private Map<String, String> originals = new ConcurrentHashMap<>();
+
+  /** The folder whose files are shown with relative paths. */
+  private Optional<Path> relative = Optional.empty();
 
   private Consumer<String> statuses = _ -> {};
   private Optional<Diagnostic> firstError = Optional.empty();
@@ -88,6 +93,27 @@ public final class TerminalConsole implements UserInterface {
         String.valueOf(ProjectFiles.real(original).getFileName()));
   }
 
+  /**
+   * Lets messages name the files below a folder from the working folder. The front end reads them
+   * by their absolute paths.
+   */
+  synchronized void showRelative(Path root) {
+    Path here = ProjectFiles.real(Path.of(""));
+    relative =
+        Optional.of(root.startsWith(here) && here.getNameCount() > 0 ? here : root)
+            .filter(it -> it.getNameCount() > 0);
+  }
+
+  private String asTyped(String text) {
+    if (relative.isEmpty()) {
+      return text;
+    }
+    String typed = ProjectFiles.real(Path.of("")).relativize(relative.get()).toString();
+    return text.replaceAll(
+        "(?<![\\w./])" + Pattern.quote(relative.get() + "/"),
+        Matcher.quoteReplacement(typed.isEmpty() ? "" : typed + "/"));
+  }
+
   private String shown(String text) {
     String result = text;
     for (String copy : originals.keySet().stream().sorted().toList()) {
@@ -127,9 +153,7 @@ public final class TerminalConsole implements UserInterface {
       out.println();
     }
     anySummary = true;
-    // The front end reads a project's files by their absolute paths.
-    String here = ProjectFiles.real(Path.of("")) + "/";
-    out.print(Summary.of(report, style, allFindings).replace(" " + here, " "));
+    out.print(asTyped(Summary.of(report, style, allFindings)));
     if (!written.isEmpty()) {
       out.println();
       written.forEach(file -> out.println("  " + file));
@@ -165,7 +189,7 @@ public final class TerminalConsole implements UserInterface {
 
   private synchronized void problem(String prefix, String severity, Diagnostic diagnostic) {
     display.clear();
-    err.println(shown("farkas: " + prefix + diagnostic.printed(severity)));
+    err.println(asTyped(shown("farkas: " + prefix + diagnostic.printed(severity))));
     err.flush();
   }
 
@@ -175,7 +199,7 @@ public final class TerminalConsole implements UserInterface {
       return;
     }
     display.clear();
-    err.println("farkas: note: " + shown(text));
+    err.println("farkas: note: " + asTyped(shown(text)));
     err.flush();
   }
 

@@ -2,26 +2,25 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.app.GenerateOptions;
-import org.farkas.app.ScriptedEngine;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.c.ClangEngine;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
-import org.farkas.model.Decision;
 import org.farkas.report.console.Style;
 import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.entries.Preparations;
 import org.farkas.source.marks.MarkRequest;
-import org.farkas.trace.SourceSketch;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,19 +31,23 @@ class CliTest {
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
-  private final List<SourceRequest> opened = new ArrayList<>();
 
-  private final List<GenerateOptions> searched = new ArrayList<>();
+  @BeforeEach
+  void writeSource() throws IOException {
+    Files.writeString(
+        folder.resolve("sketch.c"),
+        """
+        int f(int a, int b, int x) {
+          if (a && b) return 1;
+          switch (x) { case 4: return 2; }
+          return 0;
+        }
+        """);
+  }
 
-  private final ScriptedEngine engine =
-      new ScriptedEngine(
-              new SourceSketch()
-                  .function("f", "sketch.c", false, false)
-                  .decision("a && b", "f", Decision.Kind.IF, false)
-                  .switchOn("x", true, 4)
-                  .build())
-          .first("f", task -> searched.add(task.options()))
-          .runs("f", "b0 c0+ c1+ e0+", "b0 c0+ c1- e0-", "b0 c0- e0- s0=4 s0=5");
+  private String sketch() {
+    return folder.resolve("sketch.c").toString();
+  }
 
   private ExitStatus run(UnitEngine.Factory factory, String... arguments) {
     List<String> list = List.of(arguments);
@@ -54,12 +57,7 @@ class CliTest {
   }
 
   private ExitStatus run(String... arguments) {
-    return run(
-        request -> {
-          opened.add(request);
-          return engine;
-        },
-        arguments);
+    return run(ClangEngine::open, arguments);
   }
 
   private String outFolder() {
@@ -68,42 +66,50 @@ class CliTest {
 
   @Test
   void generatePrintsASummaryAndTheFilesItWrote() {
-    assertThat(run("generate", "sketch.c", "--function", "f", "--out", outFolder()).code())
+    assertThat(
+            run(
+                    "generate",
+                    sketch(),
+                    "--function",
+                    "f",
+                    "--deterministic",
+                    "--strengthen=off",
+                    "--out",
+                    outFolder())
+                .code())
         .isZero();
     assertThat(out.toString())
         .contains("f in sketch.c: MC/DC (masking) coverage")
-        .contains("6 of 6 targets covered by 3 tests, 0 infeasible, 0 open")
-        .contains(folder.resolve("out/f/tests/test_f.c").toString());
+        .contains("7 of 7 targets covered by 3 tests, 0 infeasible, 0 open")
+        .contains(folder.resolve("out/tests/test_sketch.c").toString());
     assertThat(err.toString()).isEmpty();
   }
 
   @Test
   void everyOptionReachesTheJob() {
-    run(
-        "generate",
-        "sketch.c",
-        "--all",
-        "--criterion=branch",
-        "--scope",
-        "all",
-        "--budget",
-        "2m",
-        "--seed",
-        "-7",
-        "--jobs",
-        "2",
-        "--out",
-        outFolder(),
-        "--force",
-        "--wrap",
-        "--allow-uncontained",
-        "--globals",
-        "initial",
-        "--",
-        "-I",
-        "include",
-        "-DX=--all");
-    GenerateOptions options = searched.getFirst();
+    GenerateLine line =
+        new GenerateLine(
+            List.of(
+                sketch(),
+                "--all",
+                "--criterion=branch",
+                "--scope",
+                "all",
+                "--budget",
+                "2m",
+                "--seed",
+                "-7",
+                "--jobs",
+                "2",
+                "--out",
+                outFolder(),
+                "--force",
+                "--wrap",
+                "--allow-uncontained",
+                "--globals",
+                "initial"));
+    GenerateOptions options =
+        line.options("-I", "include", "-DX=--all").module(Path.of(sketch())).general();
     assertThat(options.all()).isTrue();
     assertThat(options.criterion().name()).isEqualTo("branch");
     assertThat(options.scope()).hasToString("ALL");
@@ -112,10 +118,10 @@ class CliTest {
     assertThat(options.work().jobs()).isEqualTo(2);
     assertThat(options.force()).isTrue();
     assertThat(options.shapes().globalsAreInputs()).isFalse();
-    assertThat(opened)
-        .containsExactly(
+    assertThat(options.source())
+        .isEqualTo(
             new SourceRequest(
-                Path.of("sketch.c"),
+                Path.of(sketch()),
                 List.of(),
                 List.of("-I", "include", "-DX=--all"),
                 new MarkRequest(Set.of(), Optional.empty(), true),
@@ -166,11 +172,36 @@ class CliTest {
         "|no command given"
       })
   void aMistakeOfTheUserGetsOneMessageAndExitCodeTwo(String line, String message) {
-    String[] arguments = line == null ? new String[0] : line.split(" ");
+    String[] arguments =
+        line == null
+            ? new String[0]
+            : line.replace("sketch.c", sketch() + " --out " + outFolder()).split(" ");
     assertThat(run(arguments).code()).isEqualTo(2);
     assertThat(err.toString()).contains(message).startsWith("farkas: error: ");
     assertThat(err.toString().lines().count()).isLessThanOrEqualTo(2);
     assertThat(out.toString()).isEmpty();
+  }
+
+  @Test
+  void flagsAfterTwoDashesAreClangs() throws IOException {
+    Files.writeString(folder.resolve("sketch.c"), "int f(int all) { return X ? 1 : 2; }\n");
+    assertThat(run("list", sketch(), "--", "-DX=--all").code()).as(err.toString()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"return y;, :1:23: error", "if (x) return; return 1;, is read as old-style C"})
+  void errorsAndNotesNameAFileAsItWasTyped(String body, String message) throws IOException {
+    Path file = Files.writeString(folder.resolve("sketch.c"), "int f(int x) { " + body + " }\n");
+    String typed = Path.of("").toRealPath().relativize(file.toRealPath()).toString();
+    run(
+        "generate",
+        typed,
+        "--function=f",
+        "--deterministic",
+        "--strengthen=off",
+        "--out",
+        outFolder());
+    assertThat(err.toString()).contains(" " + typed, message).doesNotContain(" " + file);
   }
 
   @Test
@@ -181,7 +212,7 @@ class CliTest {
               throw new IllegalStateException("unexpected");
             },
             "list",
-            "sketch.c");
+            sketch());
     assertThat(status.code()).isEqualTo(4);
     assertThat(err.toString())
         .contains("Farkas failed: IllegalStateException: unexpected")
@@ -200,14 +231,14 @@ class CliTest {
               throw new OutOfMemoryError();
             },
             "list",
-            "sketch.c");
+            sketch());
     assertThat(status.code()).isEqualTo(5);
     assertThat(err.toString()).contains("ran out of memory").contains("-Xmx");
   }
 
   @Test
   void listShowsFunctionsDecisionsConditionsAndTargets() {
-    assertThat(run("list", "sketch.c").code()).isZero();
+    assertThat(run("list", sketch()).code()).isZero();
     assertThat(out.toString())
         .isEqualTo(
             """

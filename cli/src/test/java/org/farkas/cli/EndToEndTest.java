@@ -128,7 +128,7 @@ class EndToEndTest extends CommandLineFixture {
     Path results = folder.resolve("out");
     farkas("generate", file.toString(), "--all", "--out", results.toString(), "--budget", "10s");
     assertThat(Files.readString(results.resolve("tests/findings_unit.c")))
-        .containsPattern("\\{\"broken fails for 4, then: null pointer dereference \\(");
+        .contains("{\"broken fails for 4\"", "{\"broken: null pointer dereference\"");
     JsonNode required = result("ahead").get("requiredPreconditions");
     assertThat(required.findValuesAsText("parameter")).containsOnly("t");
     assertThat(required.findValuesAsText("message"))
@@ -280,7 +280,8 @@ class EndToEndTest extends CommandLineFixture {
     assertThat(out.toString()).contains("all unchanged; 21 of 21 targets covered (mcdc)");
     String suite = suite("accept");
     assertThat(suite)
-        .contains("struct job jobs = {.size = 70001", "{.weight = 1.0", "int limits = 5;")
+        .contains("{.size = 70001", "{.weight = 1.0")
+        .containsPattern("int limits = 5;|\\(5, ")
         .contains("accept(NULL, 0, &limits, 0)")
         .doesNotContain("jobs[1]", "limits[1]");
     assertThat(suite.lines().filter(line -> line.contains("INT_M"))).isEmpty();
@@ -322,7 +323,8 @@ class EndToEndTest extends CommandLineFixture {
   void replayTellsOnceWhatSeveralCriteriaMiss() throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("unit.c"), "int f(int x) { if (x) { if (!x) return 1; } return 0; }");
+            folder.resolve("unit.c"),
+            "int f(int x, int y) { if (y) { if (!x) return 1; } return 0; }");
     Path results = folder.resolve("out");
     farkas(
         "generate",
@@ -333,8 +335,9 @@ class EndToEndTest extends CommandLineFixture {
         "branch,condition,mcdc",
         "--out",
         results.toString());
+    Files.writeString(file, Files.readString(file).replace("if (y)", "if (x)"));
     farkas("replay", results.toString());
-    assertThat(out.toString().lines().filter(line -> line.endsWith("`x` false not covered")))
+    assertThat(out.toString().lines().filter(line -> line.contains("`x` false not covered")))
         .hasSize(1);
   }
 

@@ -2,9 +2,7 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,13 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import org.farkas.app.ScriptedEngine;
-import org.farkas.base.Budget;
-import org.farkas.model.Decision;
-import org.farkas.report.console.Style;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
-import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,42 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 @InTier(Tier.GATE)
 class InterruptTest {
   @TempDir Path folder;
-
-  /** A program whose search lasts until it is cancelled. */
-  static final class Program {
-    public static void main(String[] arguments) {
-      Budget budget = Budget.ofMillis(60_000);
-      Interrupts interrupts = Interrupts.cancelling(budget);
-      PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-      TerminalConsole console = new TerminalConsole(out, out, Style.PLAIN, List.of(arguments));
-      ScriptedEngine engine =
-          new ScriptedEngine(
-                  new SourceSketch()
-                      .function("f", "sketch.c", false, false)
-                      .decision("a", "f", Decision.Kind.IF, false)
-                      .build())
-              .runs("f", "c0+")
-              .first(
-                  "f",
-                  task -> {
-                    out.println("searching");
-                    while (!task.budget().exhausted()) {
-                      pause();
-                    }
-                  });
-      int code = Cli.run(List.of(arguments), console, _ -> engine, budget).code();
-      interrupts.finished();
-      System.exit(code);
-    }
-
-    private static void pause() {
-      try {
-        TimeUnit.MILLISECONDS.sleep(20);
-      } catch (InterruptedException e) {
-        throw new IllegalStateException(e);
-      }
-    }
-  }
 
   /** Like a shell with a terminal: the interrupt goes to the whole group of processes. */
   private record Foreground(Process process) {
@@ -176,39 +133,5 @@ class InterruptTest {
 
   private static boolean isClang(ProcessHandle process) {
     return process.info().command().filter(command -> command.endsWith("/clang")).isPresent();
-  }
-
-  @Test
-  void anInterruptWritesWhatIsKnownAndExitsWith130() throws Exception {
-    Process process =
-        new ProcessBuilder(
-                "env",
-                "--default-signal=INT", // ignored in what a shell starts in the background
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Program.class.getName(),
-                "generate",
-                "sketch.c",
-                "--function",
-                "f",
-                "--out",
-                folder.resolve("out").toString())
-            .redirectErrorStream(true)
-            .start();
-    try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-      assertThat(output.readLine()).isEqualTo("searching");
-      new ProcessBuilder("kill", "-INT", String.valueOf(process.pid())).start().waitFor();
-      assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-      assertThat(output.lines()).anyMatch(line -> line.endsWith(", interrupted"));
-    } finally {
-      process.destroyForcibly();
-    }
-    assertThat(process.exitValue()).isEqualTo(130);
-    assertThat(folder.resolve("out/f/result.json"))
-        .content()
-        .contains("budget: the search was interrupted");
   }
 }

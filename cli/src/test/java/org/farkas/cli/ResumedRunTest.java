@@ -6,24 +6,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.delivery.InputsFile;
-import org.farkas.app.project.CProject;
 import org.farkas.app.project.function.Stage;
 import org.farkas.app.project.module.UnfinishedRun;
 import org.farkas.app.project.store.FunctionState;
 import org.farkas.base.Budget;
 import org.farkas.base.json.RecordJson;
-import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
-import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.Report;
 import org.farkas.schedule.Progress;
 import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 /** A run that was interrupted goes through the stages that it had not reached. */
 @WithoutLibrarySearch
@@ -51,18 +45,9 @@ class ResumedRunTest extends CommandLineFixture {
 
   /** Runs the project into {@code out}, and interrupts it at the status that ends with a text. */
   private void interruptAt(String status) {
-    GenerateCommand command = new GenerateCommand(null);
-    new CommandLine(command).parseArgs(generate("out").stream().skip(1).toArray(String[]::new));
-    RunConfiguration configuration =
-        CodeUnderTest.of(command.file, OptionSpecs.given(command.options)).configuration();
-    CRunOptions options =
-        new CRunOptions(configuration, folder.resolve("unit.c"), List.of(), _ -> {});
-    ProjectOptions project = configuration.projectOptions(options.criterion(), Optional.empty());
     Interrupter user = new Interrupter(status, Budget.ofMillis(CountedWork.HANG_GUARD_MILLIS));
-    try (CProject files =
-        new CProject(options.selection(), project, options::module, user, user.whole())) {
-      assertThat(files.run(user.whole()).status()).isEqualTo(ExitStatus.INTERRUPTED);
-    }
+    GenerateLine line = new GenerateLine(generate("out").stream().skip(1).toList());
+    assertThat(line.run(user, user.whole())).isEqualTo(ExitStatus.INTERRUPTED);
     assertThat(unfinished()).exists();
   }
 

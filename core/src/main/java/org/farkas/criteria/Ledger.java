@@ -552,6 +552,12 @@ public final class Ledger {
     return Optional.ofNullable(couplings.get(condition));
   }
 
+  /** Takes over the execution trees and the couplings of an account whose search has ended. */
+  public synchronized void addExplanationsOf(Ledger other) {
+    Map.copyOf(other.trees).forEach(this::explain);
+    couplings.putAll(other.couplings);
+  }
+
   /** The targets that a run with these observations covers, whatever their verdicts. */
   public synchronized SequencedSet<Target> satisfiedBy(Observations observations) {
     return index.satisfied(observations);

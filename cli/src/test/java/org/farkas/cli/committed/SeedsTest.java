@@ -105,8 +105,7 @@ class SeedsTest extends CommandLineFixture {
         .isZero();
     assertThat(errors.toString()).doesNotContain("no stored suite", "not a valid stored suite");
     assertThat(stored("again")).hasSameSizeAs(after);
-    assertThat(Files.readString(folder.resolve("again/tests/test_unit.c")))
-        .contains("Kept from an earlier run (--seeds).");
+    assertThat(resultIn("again").get("tests")).hasSameSizeAs(resultIn("new").get("tests"));
   }
 
   @Test

@@ -97,7 +97,11 @@ class ConfigurationTest extends CommandLineFixture {
         .containsExactlyInAnyOrder("mcdc", "branch");
     assertThat(infeasible(both))
         .containsOnly(
-            "ring.count > 8 true", "ring.head > 7 true", "value > 100 true", "!weights true");
+            "ring.count > 8 true",
+            "ring.head > 7 true",
+            "value > 100 true",
+            "!weights true",
+            "weights false");
     assertThat(itemsOf(both, "ring_put").toString()).contains("ring_ok");
     assertThat(itemsOf(both, "ring_sum").toString())
         .contains("ring_sum/bounded-")
@@ -250,7 +254,7 @@ class ConfigurationTest extends CommandLineFixture {
                 int g(int a, int b) { return a == b; }
                 """))
         .containsExactly("f: x > 300 true infeasible");
-    assertThat(result("g").get("criterion").asText()).isEqualTo("values");
+    assertThat(result("g").get("criterion").asText()).isEqualTo("mcdc,values");
     assertThat(farkas("certify", results().toString())).as(said()).isZero();
   }
 }

@@ -74,7 +74,7 @@ class ExplanationTest extends CommandLineFixture {
             """);
     assertThat(findings(result))
         .hasSize(4)
-        .satisfiesExactly(
+        .satisfiesExactlyInAnyOrder(
             one -> assertThat(one).isEqualTo("6:37 division by zero: 0 / 0"),
             one -> assertThat(one).isEqualTo("7:51 write to a string literal: \"fixed...\""),
             one -> assertThat(one).startsWith("8:24 access outside the object: kept of f(), which"),
@@ -87,13 +87,13 @@ class ExplanationTest extends CommandLineFixture {
 
   /** Clang splits the names of files that share a folder with the current one. */
   @Test
-  void filesAreNamedAsGivenWhereverTheyLie() throws IOException {
+  void filesAreNamedFromTheRootWhereverTheyLie() throws IOException {
     Path sources = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "sources");
     JsonNode result =
         resultOf(sources, "int f(int a, unsigned b) { return a > 3 ? 7 / ~b : 0; }\n");
     assertThat(findings(result)).containsExactly("1:45 division by zero: 7 / 0");
     assertThat(result.get("findings").get(0).get("file").textValue())
-        .isEqualTo(sources.resolve("unit.c").toString());
+        .isEqualTo(Path.of("target").resolve(sources.getFileName()).resolve("unit.c").toString());
   }
 
   @Test

@@ -65,9 +65,9 @@ class ReportCommandTest extends CommandLineFixture {
 
     assertThat(generateAgain(SOURCE, "any")).as(said()).isZero();
     assertThat(explain("unit.c:3"))
-        .contains("covered `x < 0` true", "(any)", "(report)")
+        .contains("covered `x < 0` true", "test_any_returns_minus_1", "test_report_")
         .doesNotContain("infeasible");
-    assertThat(index()).as("generate updates a report").contains("5 of 5 required");
+    assertThat(index()).as("generate updates a report").contains("4 of 4 required");
     assertThat(results().resolve("report/coverage.info")).content().contains("BRF:2\nBRH:2");
   }
 
@@ -76,6 +76,14 @@ class ReportCommandTest extends CommandLineFixture {
   void resultsAreNeverShownOnAnotherVersionOfTheSource() throws IOException {
     assertThat(generate(SOURCE, "--all", "--format", "html")).as(said()).isZero();
     assertThat(index()).contains("5 of 5 required");
+
+    Path other =
+        Files.writeString(
+            folder.resolve("other.c"),
+            "#include \"unit.c\"\nint other(int x) { return sign(x); }\n");
+    assertThat(farkas("generate", other.toString(), "--function=other", "--out=" + results()))
+        .as(said())
+        .isZero();
 
     source("\n" + SOURCE);
     assertThat(explain("unit.c:3")).contains("has changed since it was tested", "`x < 0` true");
@@ -86,7 +94,9 @@ class ReportCommandTest extends CommandLineFixture {
         .contains("return x < 0 ? -1");
 
     assertThat(generateAgain("\n" + SOURCE, "any")).as(said()).isZero();
-    assertThat(index()).contains("4 of 4 required", "The result of report is left out");
+    assertThat(index())
+        .contains("4 of 4 required", "is left out, because it is about another version of unit.c");
+    assertThat(explain("unit.c:4")).contains("return x < 0 ? -1").doesNotContain("has changed");
   }
 
   @Test

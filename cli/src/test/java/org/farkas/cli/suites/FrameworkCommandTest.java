@@ -55,10 +55,10 @@ class FrameworkCommandTest extends CommandLineFixture {
     assertThat(generateFor("check", UNIT)).isZero();
 
     assertThat(tests()).containsExactly("farkas_confine.c", "findings_unit.c", "test_unit.c");
+    assertThat(text("test_unit.h")).contains("#include <check.h>");
     assertThat(text("test_unit.c"))
-        .contains("#include <check.h>")
         .contains("tcase_add_exit_test(")
-        .containsPattern("First test to cover:\\R \\*     .*unit.c:4:7: x < 0 is true");
+        .contains("START_TEST(test_half_exits_with_2_for_minus_1)");
     assertThat(text("findings_unit.c")).doesNotContain("check.h");
   }
 

@@ -64,7 +64,7 @@ class NotInSuiteTest extends CommandLineFixture {
     assertThat(notInSuite(result)).isEmpty();
     assertThat(result.get("tests").findValuesAsText("program")).containsOnly("compared");
     assertThat(said()).contains("3 of 3 targets covered by 2 tests", "100.0 % of all targets");
-    assertThat(suite("f")).contains("x > 0 is true").doesNotContain("f(1)");
+    assertThat(suite("f")).contains("test_f_returns_1_").doesNotContain("f(1)");
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
     assertThat(said()).contains("3 of 3 targets covered");
   }
@@ -78,7 +78,7 @@ class NotInSuiteTest extends CommandLineFixture {
     assertThat(notInSuite(result)).containsExactly("x > 0 true");
     assertThat(result.get("tests").findValuesAsText("program"))
         .containsExactlyInAnyOrder("compared", "left out");
-    assertThat(suite("f")).doesNotContain("x > 0 is true");
+    assertThat(suite("f")).contains("test_f_returns_0").doesNotContain("test_f_returns_1");
   }
 
   @Test
@@ -112,7 +112,7 @@ class NotInSuiteTest extends CommandLineFixture {
     JsonNode result = generated("int f(int x) { if (x == 7) for (;;) {} return 0; }");
 
     assertThat(notInSuite(result)).isEmpty();
-    assertThat(suite("f")).contains("x == 7 is true", "FARKAS_UNTIL_IDLE(20) {");
+    assertThat(suite("f")).contains("f(7)", "FARKAS_UNTIL_IDLE(20) {");
   }
 
   @Test
@@ -135,7 +135,8 @@ class NotInSuiteTest extends CommandLineFixture {
             """);
 
     assertThat(notInSuite(result)).isEmpty();
-    assertThat(suite("f")).contains("v > 3 is true", "v > 3 is false", "FARKAS_UNTIL_STUB_CALL(");
+    assertThat(notCovered(result)).isEmpty();
+    assertThat(testsOf("f")).contains("FARKAS_UNTIL_STUB_CALL(");
   }
 
   @Test

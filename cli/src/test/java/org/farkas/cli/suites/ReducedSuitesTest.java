@@ -54,7 +54,7 @@ class ReducedSuitesTest extends ProjectFixture {
 
     assertThat(notInSuite(result("f"))).containsExactly("x == 3 true");
     assertThat(words()).contains("(only with cmocka)");
-    assertThat(suite("f")).contains("cmocka.h", "x == 3 is false");
+    assertThat(suite("f")).contains("cmocka_unit_test", "test_f_returns_0");
   }
 
   @Test
@@ -64,7 +64,7 @@ class ReducedSuitesTest extends ProjectFixture {
 
     assertThat(notInSuite(result("f"))).containsExactly("x > 3 true");
     assertThat(words()).contains("it needs the stub for send", "poisoned", "a fault of Farkas");
-    assertThat(suite("f")).contains("x > 3 is false");
+    assertThat(suite("f")).contains("test_f_returns_0");
   }
 
   @Test
@@ -108,7 +108,7 @@ class ReducedSuitesTest extends ProjectFixture {
         """;
     assertThat(generate(text, "--function", "f", "--budget", "1s")).as(said()).isZero();
 
-    assertThat(suite("f")).contains("x == 5 is false");
+    assertThat(testsOf("f")).contains("expect_int(result");
     assertThat(Files.readString(results().resolve("tests/findings_unit.c")))
         .contains("unit.c:4")
         .doesNotContain("unit.c:3");

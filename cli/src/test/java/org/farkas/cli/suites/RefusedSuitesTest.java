@@ -47,7 +47,7 @@ class RefusedSuitesTest extends CommandLineFixture {
         generate(
             """
             #include <stddef.h>
-            int f(max_align_t *m, int x) { if (m && x > 3) return 1; return 0; }
+            int f(max_align_t *m, int x) { if (m && *(char *)m == 7 && x > 3) return 1; return 0; }
             """,
             "--function",
             "f");

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
@@ -25,7 +26,6 @@ import org.farkas.replay.store.SuiteStore;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ProjectJson;
 import org.farkas.report.json.ResultJson;
-import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.EntryKind;
@@ -159,6 +159,10 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
       files.add(module.resolve(function).resolve(InputsFile.PATH));
     }
     RecordFile.ofExtraSuites(folder).forEach(it -> files.add(it.resolveSibling(InputsFile.NAME)));
+    files.removeIf(file -> !Files.isRegularFile(file));
+    if (!files.isEmpty()) {
+      return files; // an output folder has other JSON files, which hold no tests
+    }
     try (Stream<Path> all = Files.list(folder)) {
       all.filter(file -> file.toString().endsWith(".json")).sorted().forEach(files::add);
     } catch (IOException e) {
@@ -181,15 +185,10 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
     return tests.stream().map(Seed::inputs).toList();
   }
 
-  /** The numbers that they have among the tests now. */
-  public Set<Integer> numbers(StrategyResult result) {
-    Set<Integer> numbers = new LinkedHashSet<>();
-    for (Candidate candidate : result.candidates()) {
-      if (candidate.clean() && tests.stream().anyMatch(t -> t.inputs() == candidate.inputs())) {
-        numbers.add(candidate.number());
-      }
-    }
-    return numbers;
+  /** Those with some inputs. */
+  public StoredSeeds only(Predicate<InputVector> wanted) {
+    return new StoredSeeds(
+        tests.stream().filter(it -> wanted.test(it.inputs())).toList(), messages);
   }
 
   /** What is to be said of those that are neither tests nor findings now. */
@@ -199,7 +198,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
     result.findings().stream().map(Finding::inputs).forEach(kept::add);
     return tests.stream()
         .filter(Seed::clean)
-        .filter(seed -> kept.stream().noneMatch(inputs -> inputs == seed.inputs()))
+        .filter(seed -> !kept.contains(seed.inputs()))
         .map(
             seed ->
                 "stored test %s is not kept: it faults, or its inputs are not"

@@ -95,13 +95,6 @@ public final class PlannedNames {
         plan.minimal());
   }
 
-  /** The same for tests without a committed suite. */
-  public static SuitePlan of(
-      SuitePlan plan, Ledger ledger, UnitEngine engine, List<Candidate> candidates) {
-    return of(
-        plan, ledger, engine, candidates, /* reorders= */ false, _ -> false, _ -> Optional.empty());
-  }
-
   private static String unique(String wanted, Set<String> given, Predicate<String> isTaken) {
     return Stream.iterate(1, i -> i + 1)
         .map(i -> wanted + (i == 1 ? "" : "_" + i))

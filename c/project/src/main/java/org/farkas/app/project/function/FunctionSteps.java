@@ -42,17 +42,6 @@ public final class FunctionSteps {
     return admission;
   }
 
-  /**
-   * The budget for simplifying what a search finds.
-   *
-   * @param millis how long that may take after the search's budget, which has just started
-   */
-  public Budget simplifying(Budget search, long millis) {
-    return work.deterministic()
-        ? whole.ofWork(millis)
-        : whole.slice(search.remainingMillis() + millis);
-  }
-
   /** Runs one pass, and keeps the proofs that the checker confirms. */
   public UnitEngine.Outcome search(UnitEngine.Task task) {
     return search(task, () -> Long.MAX_VALUE);

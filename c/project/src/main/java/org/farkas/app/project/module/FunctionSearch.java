@@ -1,11 +1,11 @@
 package org.farkas.app.project.module;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -27,7 +27,6 @@ import org.farkas.certificate.ProofHint;
 import org.farkas.criteria.Contradiction;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
-import org.farkas.criteria.TargetTree;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Work;
@@ -90,6 +89,9 @@ final class FunctionSearch implements SearchPasses.Unit {
   /** The inputs of the tests and findings that an earlier run has simplified. */
   private final Set<InputVector> simple = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** All tests that its passes have found. Only a detailed result needs them. */
+  private final List<Candidate> confirmed = new ArrayList<>();
+
   private long savedMillis;
   private FunctionResult restored = FunctionResult.NONE;
 
@@ -148,6 +150,10 @@ final class FunctionSearch implements SearchPasses.Unit {
     return result;
   }
 
+  Stream<Candidate> confirmedTests() {
+    return confirmed.stream();
+  }
+
   StrategyResult figures() {
     return figures;
   }
@@ -156,9 +162,9 @@ final class FunctionSearch implements SearchPasses.Unit {
     return scope.targets();
   }
 
-  /** The execution tree that a search of this run has built for a target. */
-  Optional<TargetTree> tree(Target target) {
-    return scope.tree(target);
+  /** Adds the execution trees and the couplings that the searches of this run have found. */
+  void explainIn(Ledger ledger) {
+    ledger.addExplanationsOf(scope);
   }
 
   FunctionStore store() {
@@ -576,8 +582,13 @@ final class FunctionSearch implements SearchPasses.Unit {
     searched = true;
     FunctionResult before = result;
     choice.serve(ledger.targets());
+    // If the pass has used up its time, the review of its tests explains the missing pairs.
+    boolean explainsPairs = options.isFiltered() && kind != PassMerge.Kind.SWEEP && !explored;
     UnitEngine.Task task =
-        task(ledger, own, budget, workers).then(UnitEngine.Simplification.later(budget));
+        task(ledger, own, budget, workers)
+            .then(
+                new UnitEngine.Simplification(
+                    _ -> Set.of(), budget, explainsPairs, /* deferred= */ true));
     task = task.with(UnitTask.KnownInputs.after(known, module.corpus));
     List<RecordedCall> calls =
         module.options.callsOf(module.engine.source().function(name).orElseThrow());
@@ -589,6 +600,10 @@ final class FunctionSearch implements SearchPasses.Unit {
             task, () -> kind == PassMerge.Kind.EXTRA ? Long.MAX_VALUE : time.spareMillis() / 4);
     StrategyResult found = outcome.result();
     figures = figures.withFiguresOf(found);
+    scope.addExplanationsOf(ledger);
+    if (options.isFiltered()) {
+      confirmed.addAll(found.candidates());
+    }
     noteMismatch(found);
     choice.refuse(
         found.candidates().stream()

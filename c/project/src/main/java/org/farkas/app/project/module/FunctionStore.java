@@ -154,13 +154,15 @@ final class FunctionStore {
             .flatMap(each -> each.tests().stream())
             .filter(test -> !committed.isTaken(test.id()))
             .flatMap(test -> test.fitted(module.engine.source()).inputs().stream());
+    StoredSeeds seeds = seeds();
     List<InputVector> inputs =
-        Stream.of(stored, committed.otherInputsOf(function).stream(), seeds().stream())
+        Stream.of(stored, committed.otherInputsOf(function).stream(), seeds.inputs().stream())
             .flatMap(each -> each)
             .distinct()
             .filter(each -> committed.testOf(each).isEmpty() && !committed.isDeleted(each))
             .toList();
     StrategyResult others = module.confirm(function, inputs, whole, then);
+    seeds.only(inputs::contains).notKept(others).forEach(this::note);
     return others.with(
         Stream.concat(committed.runsOf(function).stream(), others.candidates().stream()).toList(),
         others.findings(),
@@ -202,25 +204,30 @@ final class FunctionStore {
     }
   }
 
-  private List<InputVector> seeds() {
-    Optional<StoredSeeds> seeds =
-        options
-            .contract()
-            .seeds()
-            .map(each -> StoredSeeds.of(each, module.engine, function, options));
-    seeds.ifPresent(each -> each.messages().forEach(it -> module.user.note(function + ": " + it)));
+  /** The tests of {@code --seeds} that the committed suite lacks. */
+  private StoredSeeds seeds() {
+    Optional<Path> from = options.contract().seeds();
+    if (from.isEmpty()) {
+      return new StoredSeeds(List.of(), List.of());
+    }
+    StoredSeeds all = StoredSeeds.of(from.get(), module.engine, function, options);
+    all.messages().forEach(this::note);
+    if (all.tests().isEmpty()
+        && all.messages().isEmpty()
+        && module.chosen.named().contains(function)) {
+      note("no stored tests of '%s' in %s".formatted(function, from.get()));
+    }
     Set<Optional<String>> committed =
         module.suite().runsOf(function).stream()
-            .filter(_ -> seeds.isPresent())
             .map(it -> id(it.inputs()))
             .collect(Collectors.toSet());
-    List<InputVector> inputs =
-        seeds.stream()
-            .flatMap(it -> it.inputs().stream())
-            .filter(it -> !committed.contains(id(it)))
-            .toList();
-    module.kept.addAll(inputs);
-    return inputs;
+    StoredSeeds seeds = all.only(it -> !committed.contains(id(it)));
+    module.kept.addAll(seeds.inputs());
+    return seeds;
+  }
+
+  private void note(String message) {
+    module.user.note(function + ": " + message);
   }
 
   private Optional<String> id(InputVector inputs) {

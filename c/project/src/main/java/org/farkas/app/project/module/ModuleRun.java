@@ -176,7 +176,7 @@ public final class ModuleRun {
     searches.values().forEach(each -> each.store().release(each.result()));
   }
 
-  /** Runs it; empty after an interrupt, when each function's result is on disk. */
+  /** Runs it. After an interrupt, each function's result is on disk, and there may be no other. */
   public Optional<Result> run() {
     open();
     if (searches.isEmpty() && module.options.hasOtherTests()) {
@@ -193,7 +193,7 @@ public final class ModuleRun {
       run(stage, all);
       if (time.whole().cancelled()) {
         all.forEach(FunctionSearch::save);
-        return Optional.empty();
+        return stage == Stage.RESTORE ? Optional.empty() : afterInterrupt();
       }
       all.forEach(each -> each.ended(stage));
     }
@@ -213,6 +213,23 @@ public final class ModuleRun {
     return module.options.enumeratesPaths()
         ? List.of(Stage.RESTORE, Stage.SEARCH, Stage.RANKING, Stage.DELIVERY)
         : List.of(Stage.values());
+  }
+
+  /**
+   * Functions that the user has chosen get a first suite with the tests that were found. A
+   * committed suite stays as it is, and an enumeration of paths has its checkpoint.
+   */
+  private Optional<Result> afterInterrupt() {
+    if (!module.options.general().isFiltered()
+        || !options.writesSuites()
+        || judged.isPresent()
+        || tentative
+        || module.options.enumeratesPaths()) {
+      return Optional.empty();
+    }
+    UnitJob.Suite suite = delivered.orElseGet(this::triedSuite);
+    UnfinishedRun.end(module.layout, module.name);
+    return Optional.of(result(suite, /* complete= */ false));
   }
 
   private void run(Stage stage, List<FunctionSearch> all) {

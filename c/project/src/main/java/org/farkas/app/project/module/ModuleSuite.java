@@ -3,6 +3,7 @@ package org.farkas.app.project.module;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -131,13 +132,35 @@ final class ModuleSuite implements UnitOutcome {
       chosen =
           SuiteSelection.forGap(module, chosen.stream().map(tests::get).toList(), unit.ledger());
     }
-    return SuiteSelection.named(
-        module.pathResults.addedTo(chosen, tests),
-        tests,
-        result.findings(),
-        unit.ledger(),
-        module,
-        /* forReaders= */ true);
+    SuitePlan named =
+        SuiteSelection.named(
+            module.pathResults.addedTo(chosen, tests),
+            tests,
+            result.findings(),
+            unit.ledger(),
+            module,
+            /* forReaders= */ true);
+    return new SuitePlan(named.tests(), named.findings(), isMinimal(named, work));
+  }
+
+  /** Whether no fewer of all confirmed tests cover as much. Only a detailed result says so. */
+  private boolean isMinimal(SuitePlan plan, Work work) {
+    Optional<Budget> exact = work.coverBudget(unit.whole());
+    if (!module.options.general().isFiltered()
+        || module.options.enumeratesPaths()
+        || exact.isEmpty()
+        || !unit.ledger().mutants().isEmpty()) {
+      return false;
+    }
+    List<Candidate> all =
+        FunctionResult.numbered(
+            Stream.concat(result.candidates().stream(), verdicts.confirmedTests()).toList());
+    Ledger ledger = unit.ledger().fresh();
+    all.forEach(test -> ledger.credit(test.number(), test.usable()));
+    SuitePlan fewest =
+        SearchResults.of(StrategyResult.NONE.with(all, List.of(), List.of()))
+            .plan(ledger, SuiteSelection.decisions(ledger), Set.of(), Map.of(), exact);
+    return fewest.minimal() && plan.tests().size() <= fewest.tests().size();
   }
 
   @Override

@@ -163,11 +163,7 @@ final class ModuleVerdicts {
         ledger.credit(test.number(), test.usable().prefix(0));
       }
     }
-    for (FunctionSearch search : searches.values()) {
-      search
-          .scopeTargets()
-          .forEach(it -> search.tree(it).ifPresent(tree -> ledger.explain(it, tree)));
-    }
+    searches.values().forEach(each -> each.explainIn(ledger));
     Set<String> untried =
         searches.values().stream()
             .filter(FunctionSearch::untried)
@@ -183,11 +179,20 @@ final class ModuleVerdicts {
                 () -> {
                   Verdict.Open open = open(target, untried);
                   boolean inThunk = open.where().file().startsWith(FileHarness.MARKER);
-                  ledger.markOpen(target, open.reason(), inThunk ? target.where() : open.where());
+                  OpenReason reason =
+                      time.whole().cancelled() && open.lacksCause()
+                          ? new OpenReason.OutOfBudget("the search was interrupted")
+                          : open.reason();
+                  ledger.markOpen(target, reason, inThunk ? target.where() : open.where());
                 });
       }
     }
     return ledger;
+  }
+
+  /** The tests that this run has confirmed, also those that no function has kept. */
+  Stream<Candidate> confirmedTests() {
+    return searches.values().stream().flatMap(FunctionSearch::confirmedTests);
   }
 
   /** The targets whose search for a passing test ran out of time. A fault does not close them. */

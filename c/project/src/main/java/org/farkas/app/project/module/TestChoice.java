@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -60,11 +61,29 @@ final class TestChoice {
     }
     Ledger ledger = scope.pairs().isEmpty() ? only(served::contains) : scope.fresh();
     tests.forEach(test -> test.creditTo(ledger));
-    return SuiteSelection.plan(module, tests, ledger, refusedAmong(tests), whole, work)
-        .tests()
-        .stream()
-        .map(planned -> tests.get(planned.test()))
-        .toList();
+    List<Candidate> chosen =
+        SuiteSelection.plan(module, tests, ledger, refusedAmong(tests), whole, work)
+            .tests()
+            .stream()
+            .map(planned -> tests.get(planned.test()))
+            .toList();
+    return scope.pairs().isEmpty() ? chosen : withFaultingRows(chosen, tests);
+  }
+
+  /**
+   * A pair is covered even if only a faulting test has one of its rows. No suite needs that test.
+   */
+  private List<Candidate> withFaultingRows(List<Candidate> chosen, List<Candidate> tests) {
+    Ledger shown =
+        credited(tests.stream().filter(it -> it.clean() || chosen.contains(it)).toList());
+    List<Candidate> all = new ArrayList<>(chosen);
+    for (Candidate test : tests) {
+      if (!test.clean() && !shown.preview(test.usable()).newlyCovered().isEmpty()) {
+        test.creditTo(shown);
+        all.add(test);
+      }
+    }
+    return all;
   }
 
   /** A fresh ledger of the targets for which the function keeps clean ones of these tests. */
