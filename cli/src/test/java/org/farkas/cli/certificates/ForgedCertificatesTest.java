@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.farkas.cli.compatibility.CompatibilityFixture;
 import org.farkas.cli.fixtures.CertifyFixture;
-import org.farkas.cli.fixtures.StoredFiles;
 import org.farkas.model.AssumptionTemplate;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The checker of each kind of C and C++ proof rejects a false claim in a certificate with a correct
- * digest. The certificates are stored ones, so no search runs and every gate can afford all cases.
+ * digest. Those for C are stored ones, so no search runs and every gate can afford all cases.
  */
 @InTier(Tier.FAST)
 class ForgedCertificatesTest extends CompatibilityFixture {
@@ -47,24 +47,44 @@ class ForgedCertificatesTest extends CompatibilityFixture {
         .containsAnyOf("an input that may reach it", "does not exclude it");
   }
 
+  /** The checker cannot read the stored certificates for C++, so this one is generated. */
   @Test
   void aFalseClaimAboutCppIsNotConfirmed() throws IOException {
-    StoredFiles.copy(RELEASE.resolveSibling("4939df9d"), folder.resolve("projects"));
-    Path output = folder.resolve("projects/out/cpp");
-    CertifyFixture.forge(
-        output.resolve("modules/gauge/plant_Gauge_check/certificates/intervals-1.json"),
-        root -> {
-          CertifyFixture.turn(root);
-          // Without this assumption the checker stops before it asks the solver.
-          root.withArray("assumptions")
-              .addObject()
-              .put("kind", "EVALUATION_ORDER")
-              .put("subject", "")
-              .put("detail", AssumptionTemplate.EVALUATION_ORDER.of().detail())
-              .put("fixedByUser", false);
-        });
+    Path file =
+        Files.writeString(
+            Files.createDirectory(folder.resolve("cpp")).resolve("gauge.cpp"),
+            "struct Gauge { int check(int n) const { return (n & 7) > 7 ? 1 : 0; } };\n");
+    Path output = file.resolveSibling("out");
+    assertThat(
+            farkas(
+                "generate",
+                file.toString(),
+                "--all",
+                "--out=" + output,
+                "--framework=plain",
+                "--strengthen=off",
+                "--format=none"))
+        .as(said())
+        .isZero();
+    assertThat(farkas("certify", output.toString())).as(said()).isZero();
+
+    try (Stream<Path> certificates =
+        Files.list(functionFolder(output, "Gauge_check").resolve("certificates"))) {
+      CertifyFixture.forge(
+          certificates.findFirst().orElseThrow(),
+          root -> {
+            CertifyFixture.turn(root);
+            // Without this assumption the checker stops before it asks the solver.
+            root.withArray("assumptions")
+                .addObject()
+                .put("kind", "EVALUATION_ORDER")
+                .put("subject", "")
+                .put("detail", AssumptionTemplate.EVALUATION_ORDER.of().detail())
+                .put("fixedByUser", false);
+          });
+    }
 
     assertThat(farkas("certify", output.toString())).as(said()).isOne();
-    assertThat(said()).contains("intervals-1: not confirmed", "an input that may reach it");
+    assertThat(said()).contains(": not confirmed", "an input that may reach it");
   }
 }
