@@ -39,10 +39,8 @@ class LayerTest {
           "InstalledSuite",
           "ModuleHeader",
           "OptionSources",
-          "PathsUnit",
           "PreparedEntries",
           "ResultJson",
-          "ResumedFlags",
           "SourceAgreement",
           "StoredTest",
           "Suite");

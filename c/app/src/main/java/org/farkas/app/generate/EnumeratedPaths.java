@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
@@ -46,16 +47,23 @@ public record EnumeratedPaths(
    * Enumerates the paths into {@code paths.jsonl}. With {@code --resume}, it continues that file.
    *
    * @param folder of the function
+   * @param key what the enumeration belongs to
+   * @param matches whether a stored key means the same
    * @throws org.farkas.base.DiagnosticException if the file belongs to another enumeration
    */
   public static EnumeratedPaths writtenTo(
-      OutputFolder folder, CheckpointKey key, UnitEngine.Task task, UserInterface user) {
+      OutputFolder folder,
+      String key,
+      Predicate<String> matches,
+      UnitEngine engine,
+      UnitEngine.Task task,
+      UserInterface user) {
     boolean resumes = task.options().paths().orElseThrow().resume();
-    try (PathsFile file = PathsFile.open(folder, key.text(), key::matches, resumes)) {
+    try (PathsFile file = PathsFile.open(folder, key, matches, resumes)) {
       if (resumes && file.earlier().isEmpty()) {
         user.note(task.function() + ": nothing to resume; starting a new enumeration");
       }
-      return of(key.engine(), task.enumerating(file, file.earlier()));
+      return of(engine, task.enumerating(file, file.earlier()));
     }
   }
 

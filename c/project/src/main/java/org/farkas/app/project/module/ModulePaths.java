@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
-import org.farkas.app.generate.CheckpointKey;
 import org.farkas.app.generate.EnumeratedPaths;
 import org.farkas.app.generate.PathsReport;
 import org.farkas.app.project.store.ProjectLayout;
@@ -67,7 +66,12 @@ final class ModulePaths {
         (checks
                 ? EnumeratedPaths.of(module.engine, task)
                 : EnumeratedPaths.writtenTo(
-                    new OutputFolder(folder(function), "", true), key, task, module.user))
+                    new OutputFolder(folder(function), "", true),
+                    key.text(),
+                    key::matches,
+                    module.engine,
+                    task,
+                    module.user))
             .preferring(committed, source);
     enumerated.put(function, paths);
     tests.putAll(paths.tests(source, source.function(function).orElseThrow()));

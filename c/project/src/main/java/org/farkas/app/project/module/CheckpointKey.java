@@ -1,4 +1,4 @@
-package org.farkas.app.generate;
+package org.farkas.app.project.module;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
  * @param root of the project
  */
 @NullMarked
-public record CheckpointKey(
+record CheckpointKey(
     String function, GenerateOptions options, ClangEngine engine, StoredPaths paths, Path root) {
   /** Later releases resume the checkpoints of this one, so this is not the version of the tool. */
   private static final String FORMAT = "0.1.0";
