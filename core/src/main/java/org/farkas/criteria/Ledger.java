@@ -470,13 +470,16 @@ public final class Ledger {
   }
 
   /**
-   * Withdraws what the search of one function has proved about the {@code constexpr} functions that
-   * it calls. The compiler may call them with other arguments.
+   * Withdraws what the searches of some functions have proved about the {@code constexpr} functions
+   * that they call. The compiler may call them with other arguments.
    */
-  public synchronized void withdrawProofsOfConstexprCallees(String unit) {
-    String own = source.function(unit).flatMap(SourceFunction::template).orElse(unit);
+  public synchronized void withdrawProofsOfConstexprCallees(List<String> units) {
+    List<String> own =
+        units.stream()
+            .map(it -> source.function(it).flatMap(SourceFunction::template).orElse(it))
+            .toList();
     withdrawProofs(
-        each -> evaluation(each) == Evaluation.CONSTEXPR_FUNCTION && !each.function().equals(own),
+        each -> evaluation(each) == Evaluation.CONSTEXPR_FUNCTION && !own.contains(each.function()),
         BY_COMPILER);
   }
 

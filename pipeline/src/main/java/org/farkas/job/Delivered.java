@@ -25,7 +25,7 @@ public record Delivered(
     List<OutputFile> files,
     Map<String, Remark> remarks,
     Optional<DiagnosticException> problem,
-    Function<Subject.Unit, Map<Integer, MutantRun>> mutants) {
+    Function<SuiteUnit, Map<Integer, MutantRun>> mutants) {
   public Delivered {
     files = List.copyOf(files);
     remarks = Map.copyOf(remarks);

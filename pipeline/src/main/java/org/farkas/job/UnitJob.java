@@ -68,7 +68,7 @@ public final class UnitJob {
 
     /** Tells the user why no test program was written, if that is so. */
     public ExitStatus tellProblem(UserInterface user) {
-      Subject.Unit unit = outcome.unit();
+      SuiteUnit unit = outcome.unit();
       return delivered
           .problem()
           .filter(e -> !Interruption.explains(e, unit.whole()))
@@ -157,7 +157,7 @@ public final class UnitJob {
       SuitePlan plan,
       Delivered delivered,
       UnaryOperator<Report.Effort> measured) {
-    Subject.Unit unit = outcome.unit();
+    SuiteUnit unit = outcome.unit();
     Ledger ledger = unit.ledger().withExistingTests();
     Report report =
         ReportBuilder.build(

@@ -1,6 +1,5 @@
 package org.farkas.job;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface UnitOutcome {
   /** The unit, whose ledger holds the verdicts. */
-  Subject.Unit unit();
+  SuiteUnit unit();
 
   /** What was run, and on what. */
   Report.Header header();
@@ -70,11 +69,6 @@ public interface UnitOutcome {
 
   /** The certificates of the infeasible targets. */
   default List<OutputFile> certificates() {
-    return List.of();
-  }
-
-  /** Files that the search wrote while it ran, and that the user should know of. */
-  default List<Path> streamedFiles() {
     return List.of();
   }
 

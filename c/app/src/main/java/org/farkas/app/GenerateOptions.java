@@ -9,7 +9,6 @@ import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.ir.Module;
-import org.farkas.job.JobOptions;
 import org.farkas.job.Work;
 import org.farkas.job.options.AcceptedAssumptions;
 import org.farkas.job.options.Checks;
@@ -47,8 +46,7 @@ public record GenerateOptions(
     Optional<AllPathsOptions> paths,
     Optional<SuiteFormat> format,
     Contract contract,
-    Checks checks)
-    implements JobOptions {
+    Checks checks) {
   public GenerateOptions {
     functions = List.copyOf(functions);
   }
@@ -89,7 +87,7 @@ public record GenerateOptions(
     }
   }
 
-  @Override
+  /** The source file. */
   public Path file() {
     return source.file();
   }

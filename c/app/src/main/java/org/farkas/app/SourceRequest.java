@@ -39,17 +39,6 @@ public record SourceRequest(
     return new SourceRequest(file, others, clangFlags, other, entries, wrap, allowUncontained);
   }
 
-  /** Whether both requests instrument the same files alike, so that only their entries differ. */
-  public boolean instrumentsLike(SourceRequest other) {
-    return other.equals(
-            new SourceRequest(
-                file, others, clangFlags, marks, other.entries, wrap, allowUncontained))
-        && entries.cpp().equals(other.entries.cpp())
-        && entries.further().equals(other.entries.further())
-        && entries.volatileReads() == other.entries.volatileReads()
-        && marks.kinds().stream().noneMatch(Decision.Kind::dataFlow);
-  }
-
   /** Returns the same request for other files. */
   public SourceRequest withFiles(Path tested, List<Path> linked) {
     return new SourceRequest(tested, linked, clangFlags, marks, entries, wrap, allowUncontained);

@@ -50,12 +50,6 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
   /** The files that the program was read from, without system headers. */
   Collection<Path> userFiles();
 
-  /**
-   * An engine for a request that {@linkplain SourceRequest#instrumentsLike instruments alike}. It
-   * replaces this one.
-   */
-  UnitEngine with(SourceRequest other);
-
   /** A unit to search; see {@link GenerateOptions} for what is the user's choice. */
   record Task(
       String function,

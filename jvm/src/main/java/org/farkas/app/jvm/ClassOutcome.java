@@ -17,7 +17,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.job.Delivered;
-import org.farkas.job.Subject;
+import org.farkas.job.SuiteUnit;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.output.OutputFile;
 import org.farkas.jvm.ranking.FaultNeed;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.NullMarked;
 final class ClassOutcome implements UnitOutcome {
   private final OpenClass subject;
   private final Suite suite;
-  private final Subject.Unit unit;
+  private final SuiteUnit unit;
   private final Report.Header header;
   private final List<OutputFile> files;
   private final List<String> notes;
@@ -56,7 +56,7 @@ final class ClassOutcome implements UnitOutcome {
   ClassOutcome(
       OpenClass subject,
       Suite suite,
-      Subject.Unit unit,
+      SuiteUnit unit,
       Report.Header header,
       List<OutputFile> files,
       List<String> notes,
@@ -184,7 +184,7 @@ final class ClassOutcome implements UnitOutcome {
   }
 
   @Override
-  public Subject.Unit unit() {
+  public SuiteUnit unit() {
     return unit;
   }
 

@@ -17,7 +17,7 @@ import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
-import org.farkas.job.Subject;
+import org.farkas.job.SuiteUnit;
 import org.farkas.job.Version;
 import org.farkas.job.output.OutputFile;
 import org.farkas.jvm.classes.Goal;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ClassProofs {
   private final OpenClass subject;
-  private final Subject.Unit unit;
+  private final SuiteUnit unit;
   private final DeadBranches dead;
   private final TargetKeys keys;
 
@@ -42,7 +42,7 @@ final class ClassProofs {
 
   private final List<MethodProof> recorded = new ArrayList<>();
 
-  ClassProofs(OpenClass subject, Subject.Unit unit, DeadBranches dead) {
+  ClassProofs(OpenClass subject, SuiteUnit unit, DeadBranches dead) {
     this.subject = subject;
     this.unit = unit;
     this.dead = dead;

@@ -15,7 +15,7 @@ import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.PeakMemory;
-import org.farkas.job.Subject;
+import org.farkas.job.SuiteUnit;
 import org.farkas.job.UnitJob;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.UserInterface;
@@ -79,7 +79,7 @@ final class ClassResults {
     try {
       UnitOutcome outcome =
           subject.outcome(
-              new Subject.Unit(
+              new SuiteUnit(
                   name,
                   ledger,
                   ReportBuilder.decisionsIn(model.decisions(), scope),

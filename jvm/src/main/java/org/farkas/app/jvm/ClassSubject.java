@@ -19,7 +19,7 @@ import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
 import org.farkas.evolve.Evaluation;
-import org.farkas.job.Subject.Unit;
+import org.farkas.job.SuiteUnit;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
@@ -163,7 +163,7 @@ final class ClassSubject {
   }
 
   /** Decides the targets in the ledger of the unit. */
-  UnitOutcome outcome(Unit unit) {
+  UnitOutcome outcome(SuiteUnit unit) {
     Work work = unit.allowed(work());
     if (!needsSearch()) {
       OpenReason reason =
@@ -188,12 +188,15 @@ final class ClassSubject {
     return suite(unit, search.open(), search.finish(budget(unit, times.finishMillis())), times);
   }
 
-  private Budget budget(Unit unit, long millis) {
+  private Budget budget(SuiteUnit unit, long millis) {
     return work().withBudget(millis).budget(unit.whole());
   }
 
   private UnitOutcome suite(
-      Unit unit, OpenSearch open, Map<Integer, Evaluation<Candidate>> archive, SuiteTimes times) {
+      SuiteUnit unit,
+      OpenSearch open,
+      Map<Integer, Evaluation<Candidate>> archive,
+      SuiteTimes times) {
     user.status(
         unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
     ClassSearch search = open.search();
@@ -308,7 +311,7 @@ final class ClassSubject {
 
   /** Adds the tests that were found to the committed ones, and the result to the files. */
   private Suite merged(
-      Unit unit, Suite found, Map<String, Additions.Origin> origins, List<OutputFile> files) {
+      SuiteUnit unit, Suite found, Map<String, Additions.Origin> origins, List<OutputFile> files) {
     if (committed.isEmpty()) {
       return found;
     }
@@ -329,7 +332,7 @@ final class ClassSubject {
     return result.suite();
   }
 
-  private Optional<Strengthening> strengthening(Unit unit, SuiteTimes times) {
+  private Optional<Strengthening> strengthening(SuiteUnit unit, SuiteTimes times) {
     boolean targets = subject.mutants().isPresent();
     long millis =
         times.strengthenMillis() + (targets ? unit.allowed(work()).budgetMillis() / 2 : 0);
@@ -344,7 +347,7 @@ final class ClassSubject {
   }
 
   private UnitOutcome outcome(
-      Unit unit,
+      SuiteUnit unit,
       Suite found,
       Map<String, Additions.Origin> origins,
       DeadBranches dead,
@@ -424,7 +427,7 @@ final class ClassSubject {
    * @param files those of the class; a run that writes its suite renews the proofs among them
    */
   private List<OutputFile> certificates(
-      Unit unit, DeadBranches dead, long millis, List<OutputFile> files) {
+      SuiteUnit unit, DeadBranches dead, long millis, List<OutputFile> files) {
     ClassProofs proofs = new ClassProofs(subject, unit, dead);
     List<OutputFile> certificates =
         proofs.conclude(

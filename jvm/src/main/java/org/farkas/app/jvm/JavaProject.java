@@ -35,7 +35,6 @@ import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
-import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.job.queue.Rank;
 import org.farkas.jvm.agent.SideEffect;
@@ -250,11 +249,6 @@ final class JavaProject implements Project {
     return code.input().isFiltered();
   }
 
-  @Override
-  public boolean sharesQueue() {
-    return true;
-  }
-
   /** A suite costs much time however small its class is, so a short budget goes to large ones. */
   @Override
   public Comparator<Source> runOrder() {
@@ -380,7 +374,7 @@ final class JavaProject implements Project {
       Path folder = options.out().resolve(entry.name());
       measured.ifPresent(each -> proofs = proofs.and(RefutedProofs.report(each, folder, user)));
       if (project.onlyMeasures()) {
-        return (_, file) -> file.call(Rank.SWEEP, () -> run.measure(measured.orElseThrow(), file));
+        return file -> file.call(Rank.SWEEP, () -> run.measure(measured.orElseThrow(), file));
       }
       TestPlatform platform = entry.platform(options.framework());
       String settings =
@@ -410,7 +404,7 @@ final class JavaProject implements Project {
       Optional<ClassRun.State> before = run.stored();
       ClassFiles files = run.committed();
       if (project.policy().skips(entry.name(), !files.sources().isEmpty())) {
-        return (_, _) -> new Done(Optional.empty(), ExitStatus.DECIDED);
+        return _ -> new Done(Optional.empty(), ExitStatus.DECIDED);
       }
       origin =
           new ProjectClass.Origin(
@@ -437,12 +431,12 @@ final class JavaProject implements Project {
               || passes(subject.orElseThrow(), files))
           && !run.hasUncheckedProofs()
           && before.orElseThrow().hash().equals(run.hash(subject.orElseThrow()))) {
-        return (_, _) ->
+        return _ ->
             new Done(Optional.of(before.orElseThrow().report().reused()), ExitStatus.DECIDED);
       }
       return new Portable() {
         @Override
-        public Done run(SearchTime time, QueuedFile file) {
+        public Done run(QueuedFile file) {
           return run.run(Module.this::subject, fingerprint, sameCode, file);
         }
 

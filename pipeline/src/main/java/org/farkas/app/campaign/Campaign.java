@@ -108,8 +108,7 @@ public final class Campaign implements Cluster {
       Map<Path, String> sent = TaskArchive.hashesIn(folder);
       CompletableFuture<Supplier<Path>> result = new CompletableFuture<>();
       modules.add(new TaskRounds.Task(order, Optional.of(folder), parcel.size(), result));
-      return result.thenApply(
-          archive -> (_, _) -> store(source.file(), parcel, archive.get(), sent));
+      return result.thenApply(archive -> _ -> store(source.file(), parcel, archive.get(), sent));
     } catch (IOException e) {
       throw notCopied(e);
     }

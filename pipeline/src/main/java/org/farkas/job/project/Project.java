@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.existing.Measurement;
-import org.farkas.job.queue.ProjectQueue;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.report.BuildReport;
 import org.farkas.report.LibraryReport;
@@ -28,11 +27,6 @@ public interface Project {
 
   /** The folder from which the reports of its modules name source files. */
   Path root();
-
-  /** Whether its modules are searched in the passes of a {@link ProjectQueue}, all together. */
-  default boolean sharesQueue() {
-    return false;
-  }
 
   /** Tries the suites of all modules together, and returns what remains of their results. */
   default List<Done> confirmed(List<Done> done) {
@@ -161,10 +155,9 @@ public interface Project {
   @FunctionalInterface
   interface Opened {
     /**
-     * Searches and writes the module, and releases what it holds. It takes its time from the queue
-     * if its project {@linkplain #sharesQueue shares} one.
+     * Searches and writes the module, and releases what it holds. It takes its time from the queue.
      */
-    Done run(SearchTime time, QueuedFile file);
+    Done run(QueuedFile file);
   }
 
   /** An open module that another machine can run instead. */

@@ -157,14 +157,13 @@ public final class ProjectJob {
     List<Project.Source> listed = project.modules();
     List<Project.Source> sources = listed.stream().sorted(project.runOrder()).toList();
     long weight = sources.stream().mapToLong(Project.Source::weight).sum();
-    SearchTime time = new SearchTime(options, whole, weight);
     ProjectQueue queue = options.queue(whole, weight);
     List<QueuedFile> files =
         sources.stream()
             .map(it -> queue.add(it.weight(), queue.hasDeadline() ? it.compileMillis() : 0))
             .toList();
     noteShortBudget(queue.unopenedMillis());
-    boolean together = project.sharesQueue() && !options.deterministic();
+    boolean together = !options.deterministic();
     // On one core, a second open module would only take memory.
     int alone = options.cores() == 1 ? 1 : Math.min(options.cores() + 1, MAX_OPEN_MODULES);
     Semaphore slots = new Semaphore(together ? MAX_QUEUED_MODULES : alone);
@@ -196,9 +195,9 @@ public final class ProjectJob {
           }
           boolean waits = mayWait && file.isTooLateToOpen();
           compiledAny |= source.mayWait();
-          Project.Opened opened = waits ? leftToLaterRun(source) : open(source, time, file);
+          Project.Opened opened = waits ? leftToLaterRun(source) : open(source, file);
           running.add(
-              CompletableFuture.supplyAsync(() -> finish(source, opened, time, file), threads)
+              CompletableFuture.supplyAsync(() -> finish(source, opened, file), threads)
                   .whenComplete(
                       (_, _) -> {
                         queue.close(file);
@@ -240,7 +239,7 @@ public final class ProjectJob {
 
   private Project.Opened leftToLaterRun(Project.Source source) {
     unopened.add(source.file());
-    return (_, _) ->
+    return _ ->
         source
             .unopened()
             .orElseGet(
@@ -253,10 +252,8 @@ public final class ProjectJob {
   /** Modules are opened here and in order, so that they claim and reuse as in a local run. */
   private List<Project.Done> modulesOn(Supplier<Cluster> machines) {
     List<Project.Source> listed = project.modules();
-    List<Project.Source> sources =
-        project.sharesQueue() ? listed.stream().sorted(project.runOrder()).toList() : listed;
+    List<Project.Source> sources = listed.stream().sorted(project.runOrder()).toList();
     long weight = sources.stream().mapToLong(Project.Source::weight).sum();
-    SearchTime time = new SearchTime(options, whole, weight);
     ProjectQueue queue = options.queue(whole, weight);
     List<CompletableFuture<Project.Done>> done = new ArrayList<>();
     try (Cluster cluster = machines.get()) {
@@ -271,8 +268,8 @@ public final class ProjectJob {
                 .formatted(done.size() + 1, sources.size(), source.file()));
         QueuedFile file = queue.add(source.weight(), 0);
         done.add(
-            send(source, open(source, time, file), cluster, options.weightOfAskedTime(weight))
-                .thenApply(opened -> finish(source, opened, time, file))
+            send(source, open(source, file), cluster, options.weightOfAskedTime(weight))
+                .thenApply(opened -> finish(source, opened, file))
                 .whenComplete((_, _) -> queue.close(file)));
         user.finished(source.file());
       }
@@ -288,39 +285,33 @@ public final class ProjectJob {
           ? cluster.add(source, portable.pack(), totalWeight)
           : CompletableFuture.completedFuture(opened);
     } catch (RuntimeException e) {
-      return CompletableFuture.completedFuture((_, _) -> failed(source, e));
+      return CompletableFuture.completedFuture(_ -> failed(source, e));
     }
   }
 
-  private Project.Opened open(Project.Source source, SearchTime time, QueuedFile file) {
+  private Project.Opened open(Project.Source source, QueuedFile file) {
     try {
       DiagnosticException full = fullDisk.get();
       if (full != null) {
         throw full;
       }
       DebugLog.log("opening %s", source.file());
-      Project.Opened opened =
-          project.sharesQueue()
-              ? file.call(Rank.COMPILING, source::open)
-              : time.onCore(source::open);
+      Project.Opened opened = file.call(Rank.COMPILING, source::open);
       DebugLog.log("opened %s", source.file());
       return opened;
     } catch (Deadline.Passed _) {
       return leftToLaterRun(source);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       Project.Done failed = failed(source, e);
-      return (_, _) -> failed;
+      return _ -> failed;
     }
   }
 
-  private Project.Done finish(
-      Project.Source source, Project.Opened opened, SearchTime time, QueuedFile file) {
+  private Project.Done finish(Project.Source source, Project.Opened opened, QueuedFile file) {
     try {
-      return opened.run(time, file);
+      return opened.run(file);
     } catch (Deadline.Passed _) {
-      return file.hasResults()
-          ? failed(source, undelivered())
-          : leftToLaterRun(source).run(time, file);
+      return file.hasResults() ? failed(source, undelivered()) : leftToLaterRun(source).run(file);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       return failed(source, e);
     } finally {

@@ -60,7 +60,7 @@ import org.farkas.ir.Barrier;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.job.Delivered;
-import org.farkas.job.Subject;
+import org.farkas.job.SuiteUnit;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.Assumption;
 import org.farkas.proof.query.Outcome;
@@ -217,15 +217,6 @@ public final class ClangEngine implements UnitEngine {
     return stubs.equals(request.entries().stubs())
         ? this
         : replaced(request, () -> loaded.with(stubs));
-  }
-
-  /**
-   * An engine for other entries, for which the linked files are not read again. It replaces this
-   * one, and its request must {@linkplain SourceRequest#instrumentsLike instrument alike}.
-   */
-  @Override
-  public ClangEngine with(SourceRequest other) {
-    return replaced(other, () -> LoadedProgram.of(other.entries(), loaded.frontEnd()));
   }
 
   private ClangEngine replaced(SourceRequest other, Supplier<LoadedProgram> load) {
@@ -590,7 +581,7 @@ public final class ClangEngine implements UnitEngine {
 
   /** Runs the files of a plain suite on the mutants. Its tests are given in their order. */
   public Map<Integer, MutantRun> runOnMutants(
-      SuiteBuild build, Map<String, String> texts, List<String> tests, Subject.Unit unit) {
+      SuiteBuild build, Map<String, String> texts, List<String> tests, SuiteUnit unit) {
     return SuiteMutants.run(program, build, texts, tests, unit);
   }
 

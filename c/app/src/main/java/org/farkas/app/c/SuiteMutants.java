@@ -30,7 +30,7 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.job.Delivered;
-import org.farkas.job.Subject;
+import org.farkas.job.SuiteUnit;
 import org.farkas.model.Mutant;
 import org.farkas.model.OpenReason;
 import org.farkas.replay.build.NativeBuild;
@@ -65,7 +65,7 @@ final class SuiteMutants {
       SuiteWriter writer, Program program, SuiteOrder order, GenerateOptions options) {
     TriedSuite suite = writer.write(order, options);
     Delivered delivered = suite.delivered();
-    Function<Subject.Unit, Map<Integer, MutantRun>> run =
+    Function<SuiteUnit, Map<Integer, MutantRun>> run =
         unit -> {
           try (ScratchFolder scratch = ScratchFolder.create()) {
             SuiteMutants mutants = new SuiteMutants(program, scratch.path());
@@ -101,7 +101,7 @@ final class SuiteMutants {
         : options.format().isEmpty() || options.testComp();
   }
 
-  private Map<Integer, MutantRun> run(SuiteOrder order, TriedSuite plain, Subject.Unit unit)
+  private Map<Integer, MutantRun> run(SuiteOrder order, TriedSuite plain, SuiteUnit unit)
       throws IOException {
     // The order has the planned tests first, and then those of findings.
     List<String> tests = new ArrayList<>();
@@ -134,7 +134,7 @@ final class SuiteMutants {
       SuiteBuild build,
       Map<String, String> texts,
       List<String> tests,
-      Subject.Unit unit) {
+      SuiteUnit unit) {
     try (ScratchFolder scratch = ScratchFolder.create()) {
       try {
         return new SuiteMutants(program, scratch.path()).run(build, texts, tests, unit);
@@ -145,7 +145,7 @@ final class SuiteMutants {
   }
 
   private Map<Integer, MutantRun> run(
-      SuiteBuild build, Map<String, String> texts, List<String> tests, Subject.Unit unit)
+      SuiteBuild build, Map<String, String> texts, List<String> tests, SuiteUnit unit)
       throws IOException {
     MutatedText text = program.mutated().text();
     Map<Integer, MutantRun> runs = new HashMap<>();

@@ -33,7 +33,6 @@ import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
-import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.DecisionModel;
 import org.farkas.report.ModuleReport;
@@ -229,10 +228,10 @@ final class CModule implements Project.Source {
   @Override
   public Project.Opened open() {
     if (earlier.isSkipped()) {
-      return (_, _) -> unopened().orElse(new Project.Done(Optional.empty(), ExitStatus.DECIDED));
+      return _ -> unopened().orElse(new Project.Done(Optional.empty(), ExitStatus.DECIDED));
     }
     if (needsNoSearch()) {
-      return (_, _) -> unopened().orElseThrow();
+      return _ -> unopened().orElseThrow();
     }
     ModuleOptions options = options();
     String settings = earlier.settings(options);
@@ -251,7 +250,7 @@ final class CModule implements Project.Source {
     reusable.get().outputs().stream()
         .filter(project.files::isEdited)
         .forEach(path -> project.user.note(path + " was edited and is not overwritten"));
-    return (_, _) -> ModuleStore.done(reusable.get().report().reused(), ExitStatus.DECIDED);
+    return _ -> ModuleStore.done(reusable.get().report().reused(), ExitStatus.DECIDED);
   }
 
   /** The answers are kept, because the module may be opened again after it has claimed. */
@@ -304,7 +303,7 @@ final class CModule implements Project.Source {
       OpenModule module =
           ModuleTask.checked(linked, options, claim.seen().names, layout, project.user);
 
-      return (_, time) -> {
+      return time -> {
         Optional<ModuleRun.Result> first;
         try (linked) {
           first = new ModuleRun(module, project.options, time, earlier.judged()).run();
@@ -341,8 +340,8 @@ final class CModule implements Project.Source {
     LinkWrappers.write(read.program().link().texts(), layout.root());
     return new Project.Portable() {
       @Override
-      public Project.Done run(SearchTime time, QueuedFile file) {
-        return compile(options, settings).run(time, file);
+      public Project.Done run(QueuedFile file) {
+        return compile(options, settings).run(file);
       }
 
       @Override
@@ -381,7 +380,7 @@ final class CModule implements Project.Source {
   private Project.Opened withoutFunctions() {
     store.withoutFunctions();
     scope = ModuleScope.withoutFunctions(file());
-    return (_, _) -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
+    return _ -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
   }
 
   private Claim claim(

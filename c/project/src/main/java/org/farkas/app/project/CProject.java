@@ -481,11 +481,6 @@ public final class CProject implements Project, AutoCloseable {
   }
 
   @Override
-  public boolean sharesQueue() {
-    return true;
-  }
-
-  @Override
   public Path root() {
     return layout.root();
   }

@@ -19,7 +19,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.Delivered;
-import org.farkas.job.Subject;
+import org.farkas.job.SuiteUnit;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.Version;
 import org.farkas.job.Work;
@@ -44,7 +44,7 @@ final class ModuleSuite implements UnitOutcome {
   private final BooleanSupplier mayTryAgain;
   private final StrategyResult result;
   private final SearchResult found;
-  private final Subject.Unit unit;
+  private final SuiteUnit unit;
   private Optional<SuiteUpdate> update = Optional.empty();
   private Optional<TestCompExport> export = Optional.empty();
 
@@ -76,7 +76,7 @@ final class ModuleSuite implements UnitOutcome {
     this.found = translated.withPreconditions(verdicts.preconditions());
     Ledger ledger = verdicts.ledger(result.candidates());
     this.unit =
-        new Subject.Unit(
+        new SuiteUnit(
             module.paths.file().toString(),
             ledger,
             SuiteSelection.decisions(ledger.withExistingTests()),
@@ -100,7 +100,7 @@ final class ModuleSuite implements UnitOutcome {
   }
 
   @Override
-  public Subject.Unit unit() {
+  public SuiteUnit unit() {
     return unit;
   }
 

@@ -187,6 +187,9 @@ final class ModuleVerdicts {
                 });
       }
     }
+    if (!module.chosen.named().isEmpty()) {
+      ledger.withdrawProofsOfConstexprCallees(module.chosen.named());
+    }
     return ledger;
   }
 
