@@ -73,7 +73,11 @@ record FileSettings(
       Settings ofSuite =
           own.filter(
               it -> it.option().equals(Options.POSTCONDITION) || !RunRecord.isOfFunction(it));
-      return new FileSettings(given, layered(ofFile, ofSuite), ofFunctions, places);
+      // The other functions are not searched, and their search options may clash with these.
+      Map<String, Settings> others = new LinkedHashMap<>(ofFunctions);
+      others.replaceAll(
+          (name, each) -> functions.contains(name) ? each : each.filter(it -> it.option().group() == Option.Group.INPUTS));
+      return new FileSettings(given, layered(ofFile, ofSuite), others, places);
     }
     return withCriteriaOf(
         functions.stream().map(it -> ofFunctions.getOrDefault(it, Settings.NONE)).toList());
