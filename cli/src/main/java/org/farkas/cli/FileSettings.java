@@ -76,7 +76,10 @@ record FileSettings(
       // The other functions are not searched, and their search options may clash with these.
       Map<String, Settings> others = new LinkedHashMap<>(ofFunctions);
       others.replaceAll(
-          (name, each) -> functions.contains(name) ? each : each.filter(it -> it.option().group() == Option.Group.INPUTS));
+          (name, each) ->
+              functions.contains(name)
+                  ? each
+                  : each.filter(it -> it.option().group() == Option.Group.INPUTS));
       return new FileSettings(given, layered(ofFile, ofSuite), others, places);
     }
     return withCriteriaOf(

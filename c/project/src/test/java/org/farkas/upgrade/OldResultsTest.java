@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.OpenReason;
 import org.farkas.model.PreconditionKind;
+import org.farkas.model.Remedy;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ReportSketch;
 import org.farkas.report.json.JsonSchema;
@@ -166,5 +168,29 @@ class OldResultsTest {
     Files.writeString(folder.resolve(ModuleReport.FILE_NAME), state.toString());
     ModuleReport report = ModuleState.read(folder).orElseThrow().report();
     assertThat(report.gaps().getFirst().unsupported()).isEqualTo(unsupported);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "bound: capacity of *p: at most 8 elements | LENGTH | p | ''",
+        "bound: string capacity of *name: at most 8 | STRING | name | ''",
+        "bound: may need a larger buffer: try --length p=N or a larger --budget | LENGTH | p | ''",
+        "bound: x: try `string: {\"s->t\": N}` for function g in farkas.yaml | STRING | s->t | g",
+        "bound: may need aliased inputs | ALIAS | '' | ''",
+        "bound: initial state of n: one call | CALLS | '' | ''",
+        "bound: capacity of *argument 1 of fill->at: at most 8 | LARGER_INPUT | '' | ''"
+      })
+  void theReasonOfAnOpenTargetGivesItsRemedy(
+      String reason, Remedy.Kind kind, String input, String function) {
+    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    result.putObject("unit").put("function", "f");
+    ObjectNode item = result.putArray("items").addObject().put("reason", reason);
+
+    ResultKinds.addToResult(result);
+
+    assertThat(RecordJson.read(item.path("remedy"), Remedy.class))
+        .contains(new Remedy(kind, input, function));
   }
 }

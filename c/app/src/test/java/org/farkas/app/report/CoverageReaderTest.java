@@ -79,20 +79,11 @@ class CoverageReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "bound | bound: capacity of *p: at most 8 elements | --length p=N",
-        "bound | bound: string capacity of *name: at most 8 | --string name=N",
-        "bound | bound: may need a larger buffer for 'p': try --length p=N or a larger --budget |"
-            + " --length p=N, with",
-        "bound | bound: x: try `string: {\\\"s->t\\\": N}` for function g in farkas.yaml | `string:"
-            + " {\"s->t\": N}` for function g in",
-        "bound | bound: may need aliased inputs | for pointers that may point into",
         "approximation | approximation: an unknown value | --with FILE",
-        "bound | bound: initial state of n: one call | so that a test can call",
-        "bound | bound: capacity of *argument 1 of fill->at: at most 8 | a longer --budget",
         "budget | budget: time ran out | a longer --budget",
         "newer kind | something | a justification"
       })
-  void anOpenTargetOfAnOlderResultNamesAnOption(String kind, String reason, String advice)
+  void anOpenTargetWithoutARemedyNamesAnOption(String kind, String reason, String advice)
       throws IOException {
     result(
         "f",
@@ -108,6 +99,9 @@ class CoverageReaderTest {
       value = {
         "LENGTH | p->next | --length 'p->next=N', with",
         "CALLS | '' | so that a test can call",
+        "STRING | name | --string name=N",
+        "ALIAS | '' | for pointers that may point into",
+        "LARGER_INPUT | '' | a longer --budget",
         "GENERAL | '' | to limit loops",
         "NEWER | '' | to limit loops"
       })
