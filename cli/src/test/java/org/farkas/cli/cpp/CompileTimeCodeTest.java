@@ -91,7 +91,7 @@ class CompileTimeCodeTest extends ProjectFixture {
         .as(said())
         .isEqualTo(ZERO_WITH_GAPS);
 
-    assertThat(verdicts("speeding"))
+    assertThat(verdicts("modules/lanes"))
         .containsExactlyInAnyOrder("lanes == 4 true: open", "lanes == 4 false: covered");
   }
 

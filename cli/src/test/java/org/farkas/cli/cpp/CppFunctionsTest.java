@@ -98,7 +98,10 @@ class CppFunctionsTest extends CppFixture {
   void whatIsNotBuiltIsRefused() throws IOException {
     assertThat(generate(GEO, "--function", "geo::apply")).isGreaterThan(1);
     assertThat(words())
-        .contains("unit.cpp:26", "parameters of type '__float128' are not supported");
+        .contains(
+            "unit.cpp:26",
+            "parameters of type '__float128' are not supported",
+            "[function-not-callable]");
 
     assertThat(generate(GEO, "--function", "geo::same", "--calls", "2")).isGreaterThan(1);
     assertThat(words()).contains("not supported for C++ [cplusplus]");

@@ -423,15 +423,24 @@ public final class ClangEngine implements UnitEngine {
         precondition);
   }
 
-  @Override
-  public Outcome search(Task task) {
-    FunctionInfo function = source().function(task.function()).orElseThrow();
-    loaded.requireEntries(task.function(), request.entries());
-    String obstacle = built().unsupported().get(task.function());
+  /**
+   * Checks that tests can call a function.
+   *
+   * @throws DiagnosticException with the reason, if they cannot
+   */
+  public void requireCallable(String name) {
+    FunctionInfo function = source().function(name).orElseThrow();
+    loaded.requireEntries(name, request.entries());
+    String obstacle = built().unsupported().get(name);
     if (obstacle != null) {
       throw DiagnosticException.unsupported(
           "function-not-callable", function.where(), obstacle, "");
     }
+  }
+
+  @Override
+  public Outcome search(Task task) {
+    requireCallable(task.function());
     try (NativeRunner runner = runner()) {
       Outcome outcome = new UnitSearches(units, request, solvers, task, runner).run();
       new InputHints(source(), task.function(), task.options()).addTo(task.ledger());

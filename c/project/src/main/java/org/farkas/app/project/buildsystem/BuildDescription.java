@@ -64,15 +64,18 @@ public record BuildDescription(
 
   /** The compilations of C and C++ sources. */
   public List<SourceFile> compilations() {
-    return inputs.stream().filter(each -> FileKind.SOURCE.has(each.file())).toList();
+    return inputs.stream().filter(each -> isTestable(each.file())).toList();
+  }
+
+  /** Without a build, the only input is the file that the user names, which may be a header. */
+  private boolean isTestable(Path input) {
+    return FileKind.SOURCE.has(input)
+        || (origin == Origin.NO_BUILD && FileKind.isIncluded(input.toString()));
   }
 
   /** The files that it compiles besides those, such as C++ modules and assembly. */
   public List<Path> otherSources() {
-    return inputs.stream()
-        .map(SourceFile::file)
-        .filter(each -> !FileKind.SOURCE.has(each))
-        .toList();
+    return inputs.stream().map(SourceFile::file).filter(each -> !isTestable(each)).toList();
   }
 
   public BuildDescription failing(String cause, String advice) {

@@ -203,6 +203,9 @@ final class FunctionSearch implements SearchPasses.Unit {
   void restore(boolean goesOn) {
     guarded(
         () -> {
+          if (module.chosen.named().contains(name) && !module.isCallable(name)) {
+            module.engine.requireCallable(name);
+          }
           FunctionResult stored = store.restore(time.whole()).checked(steps.admission(), scope);
           if (module.suite().polishes()) {
             stored = stored.withStages(EnumSet.of(Stage.RESTORE));

@@ -137,7 +137,11 @@ public final class ModuleRun {
     }
     for (String name :
         module.chosen.searched().stream()
-            .filter(each -> module.isCallable(each) || module.engine.hasAnyState(each))
+            .filter(
+                each ->
+                    !module.chosen.named().isEmpty()
+                        || module.isCallable(each)
+                        || module.engine.hasAnyState(each))
             .filter(module::hasWork)
             .filter(this::isAskedFor)
             .toList()) {
