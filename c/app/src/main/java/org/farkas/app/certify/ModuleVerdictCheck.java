@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.PairTarget;
 import org.farkas.job.output.ResultFolders;
@@ -47,17 +48,26 @@ final class ModuleVerdictCheck {
     for (StoredResult.Item item :
         ResultReader.read(module).map(StoredResult::items).orElse(List.of())) {
       if (item.infeasible() && !item.outcome().equals(PairTarget.OUTCOME)) {
-        Set<String> proved =
-            own.stream()
-                .filter(each -> StoredVerdicts.bearsOut(each, item))
-                .map(each -> EntryKind.of(each.function()).unit())
-                .collect(Collectors.toSet());
-        if (item.function().filter(proved::contains).isEmpty() && !isLimitedTo(item, proved)) {
+        List<Certificate> proofs =
+            own.stream().filter(each -> StoredVerdicts.bearsOut(each, item)).toList();
+        Set<String> proved = functionsOf(proofs.stream());
+        // A call of one function includes the callbacks that it causes.
+        Set<String> withCallbacks =
+            functionsOf(
+                proofs.stream()
+                    .filter(
+                        it -> it.checked().filter(Certificate.Checked::ownCallsOnly).isEmpty()));
+        if (item.function().filter(proved::contains).isEmpty()
+            && !isLimitedTo(item, withCallbacks)) {
           check.pending.put(item, proved);
         }
       }
     }
     return check;
+  }
+
+  private static Set<String> functionsOf(Stream<Certificate> certificates) {
+    return certificates.map(it -> EntryKind.of(it.function()).unit()).collect(Collectors.toSet());
   }
 
   /** Whether a verdict says that it is only about the calls of some of these functions. */
