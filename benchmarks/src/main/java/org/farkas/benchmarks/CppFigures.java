@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.report.json.ResultReader;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks the verdicts of C++ programs. Run through {@code benchmarks/benchmark cpp}. */
@@ -29,23 +28,6 @@ public final class CppFigures {
   private final int hierarchies;
   private final int states;
   private boolean missed;
-
-  private record Generation(Path folder, JsonNode result, double seconds) {
-    int targets(String kind) {
-      return result.required("targets").required(kind).asInt();
-    }
-
-    /** The targets with a verdict, as expected.json names them. */
-    Set<String> named(String verdict) {
-      Set<String> names = new TreeSet<>();
-      for (JsonNode item : result.required("items")) {
-        if (item.required("verdict").asText().equals(verdict)) {
-          names.add(item.required("text").asText() + " " + item.required("outcome").asText());
-        }
-      }
-      return names;
-    }
-  }
 
   private CppFigures(Arguments given) throws IOException {
     root = Arguments.ROOT;
@@ -95,10 +77,10 @@ public final class CppFigures {
   }
 
   private List<Object> measure(String name, JsonNode subject, boolean trees) throws Exception {
-    Generation run = generate(subject, "portfolio");
+    Generated run = generate(subject, "portfolio");
     Set<String> infeasible = new TreeSet<>();
     subject.required("infeasible").forEach(each -> infeasible.add(each.asText()));
-    boolean right = run.targets("open") == 0 && run.named("infeasible").equals(infeasible);
+    boolean right = run.targets("open") == 0 && infeasibleTargets(run).equals(infeasible);
     boolean proofs = run.targets("infeasible") > 0;
     boolean certified = !proofs || farkas(List.of("certify", run.folder().toString())).exit() == 0;
     missed |= !right || !certified || run.seconds() > LIMIT_SECONDS;
@@ -115,27 +97,27 @@ public final class CppFigures {
     return cells;
   }
 
-  private Generation generate(JsonNode subject, String strategy) throws Exception {
-    Path out = Files.createTempDirectory(scratch, "out");
-    Measured run =
-        farkas(
-            List.of(
-                "generate",
-                root.resolve("benchmarks/data/classes")
-                    .resolve(subject.required("file").asText())
-                    .toString(),
-                "--function=" + subject.required("function").asText(),
-                "--scope=" + subject.path("scope").asText("static"),
-                "--criterion=branch",
-                "--strategy=" + strategy,
-                "--out=" + out));
-    if (run.exit() > 1) {
-      throw new IOException("%s: exit code %d: %s".formatted(subject, run.exit(), run.output()));
+  /** The targets that are proved infeasible, as expected.json names them. */
+  private static Set<String> infeasibleTargets(Generated run) {
+    Set<String> names = new TreeSet<>();
+    for (JsonNode item : run.result().required("items")) {
+      if (item.required("verdict").asText().equals("infeasible")) {
+        names.add(item.required("text").asText() + " " + item.required("outcome").asText());
+      }
     }
-    try (Stream<Path> files = Files.walk(out)) {
-      Path result = files.filter(each -> each.endsWith("result.json")).findFirst().orElseThrow();
-      return new Generation(out, ResultReader.tree(result), run.seconds());
-    }
+    return names;
+  }
+
+  private Generated generate(JsonNode subject, String strategy) throws Exception {
+    return Generated.of(
+        root,
+        scratch,
+        root.resolve("benchmarks/data/classes").resolve(subject.required("file").asText()),
+        subject.required("function").asText(),
+        List.of(
+            "--scope=" + subject.path("scope").asText("static"),
+            "--criterion=branch",
+            "--strategy=" + strategy));
   }
 
   private Measured farkas(List<String> arguments) throws Exception {

@@ -7,15 +7,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.farkas.job.output.ResultFolders;
 import org.farkas.report.json.ResultReader;
 
 /**
- * One run of {@code farkas generate} on one function.
+ * One run of {@code farkas generate} on one function. It has a new output folder, because Farkas
+ * would keep the tests and options of an earlier run.
  *
- * @param folder of the function's results
+ * @param folder the output folder
  * @param seconds of the whole command
  */
 public record Generated(Path root, Path folder, JsonNode result, double seconds) {
@@ -46,12 +49,18 @@ public record Generated(Path root, Path folder, JsonNode result, double seconds)
             List.of("generate", file.toString(), "--function", function, "--out", out.toString()));
     arguments.addAll(options);
     Measured run = farkas(root, arguments, scratch);
-    if (run.exit() > 1) {
+    Optional<JsonNode> result = run.exit() > 1 ? Optional.empty() : resultIn(out);
+    if (result.isEmpty()) {
       throw new IOException("%s: exit code %d: %s".formatted(function, run.exit(), run.output()));
     }
-    Path folder = out.resolve(function);
-    return new Generated(
-        root, folder, ResultReader.tree(folder.resolve("result.json")), run.seconds());
+    return new Generated(root, out, result.get(), run.seconds());
+  }
+
+  /** Reads the result of the only source file in an output folder. */
+  static Optional<JsonNode> resultIn(Path out) {
+    return ResultFolders.holding(out.resolve(ResultFolders.MODULES), "result.json").stream()
+        .findFirst()
+        .map(module -> ResultReader.tree(module.resolve("result.json")));
   }
 
   private static Measured farkas(Path root, List<String> arguments, Path scratch)
@@ -88,8 +97,8 @@ public record Generated(Path root, Path folder, JsonNode result, double seconds)
       return "- | -";
     }
     Set<String> kinds = new TreeSet<>();
-    try (Stream<Path> files = Files.list(folder.resolve("certificates"))) {
-      for (Path file : files.toList()) {
+    try (Stream<Path> files = Files.walk(folder.resolve(ResultFolders.MODULES))) {
+      for (Path file : files.filter(it -> it.getParent().endsWith("certificates")).toList()) {
         JSON.readTree(file.toFile())
             .required("assumptions")
             .forEach(each -> kinds.add(each.required("kind").asText()));

@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.farkas.report.json.ResultReader;
 
 /**
  * Runs Farkas on the benchmark subjects as a user would, compares every verdict with the expected
@@ -150,12 +150,12 @@ public final class Run {
                 out.toString()));
     unit.path("arguments").forEach(argument -> command.add(argument.asText()));
     Measured measured = Measured.run(command, scratch);
-    Path result = out.resolve(function).resolve("result.json");
-    if (!Files.exists(result)) {
+    Optional<JsonNode> result = Generated.resultIn(out);
+    if (result.isEmpty()) {
       String text = measured.output().strip();
       return missing(name, "exit " + measured.exit() + ": " + text.lines().findFirst().orElse(""));
     }
-    JsonNode json = ResultReader.tree(result);
+    JsonNode json = result.get();
     List<String> wrong = new ArrayList<>();
     List<String> open = new ArrayList<>();
     for (JsonNode item : json.get("items")) {

@@ -74,7 +74,7 @@ public record NativeResults(Path project, Path out, JsonNode summary) {
             .count();
   }
 
-  /** Returns the {@code result.json} of each function. */
+  /** Returns the {@code result.json} of each module. */
   public List<JsonNode> functions() throws IOException {
     List<JsonNode> results = new ArrayList<>();
     if (summary.isMissingNode() || !Files.isDirectory(out.resolve("modules"))) {

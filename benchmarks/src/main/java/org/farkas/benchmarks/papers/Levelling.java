@@ -5,15 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.farkas.benchmarks.Arguments;
 import org.farkas.benchmarks.Generated;
 import org.farkas.benchmarks.Results;
-import org.farkas.report.json.ResultReader;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs our versions of the 40 functions of Tiwari (2014), and prints the published figures too. */
@@ -46,66 +42,56 @@ public final class Levelling {
 
   private String measure() throws IOException, InterruptedException {
     Path folder = Arguments.ROOT.resolve("benchmarks/data/tiwari");
-    Map<String, List<List<String>>> byFile =
+    List<List<String>> printed =
         Files.readAllLines(folder.resolve("printed.csv")).stream()
             .skip(1)
             .map(line -> List.of(line.split(",", -1)))
             .filter(cells -> only.isEmpty() || only.contains(cells.get(1)))
-            .collect(
-                Collectors.groupingBy(List::getFirst, LinkedHashMap::new, Collectors.toList()));
+            .toList();
     Results.header(
         table,
         "function | outcomes | levelling | printed | cdg | printed | levelling-cdg | printed |"
             + " MC/DC decided");
-    for (Map.Entry<String, List<List<String>>> file : byFile.entrySet()) {
-      measure(folder.resolve(file.getKey()), file.getValue());
+    for (List<String> cells : printed) {
+      measure(folder.resolve(cells.getFirst()), cells);
     }
     return withTotals();
   }
 
-  private void measure(Path file, List<List<String>> printed)
-      throws IOException, InterruptedException {
-    List<Generated> alone = new ArrayList<>();
+  private void measure(Path file, List<String> cells) throws IOException, InterruptedException {
+    String function = cells.get(1);
+    List<JsonNode> alone = new ArrayList<>();
     for (String strategy : STRATEGIES) {
-      alone.add(generate(file, printed, "--strategy=" + strategy, "--criterion=condition"));
+      alone.add(generate(file, function, "--strategy=" + strategy, "--criterion=condition"));
     }
-    Generated portfolio = generate(file, printed, "--criterion=condition,mcdc");
-    for (List<String> cells : printed) {
-      String function = cells.get(1);
-      JsonNode criteria = result(portfolio, function).required("criteria");
-      JsonNode conditions = criteria.required(0).required("targets");
-      JsonNode mcdc = criteria.required(1).required("targets");
-      List<Object> row = new ArrayList<>(List.of(function, count(conditions, "total")));
-      for (int i = 0; i < alone.size(); i++) {
-        JsonNode result = result(alone.get(i), function);
-        double percent = 100.0 * inSuite(result) / count(conditions, "total");
-        percents[i] += percent;
-        printedPercents[i] += Integer.parseInt(cells.get(2 + 2 * i));
-        row.add((int) percent + ", " + coverageTests(result));
-        row.add(cells.get(2 + 2 * i) + ", " + cells.get(3 + 2 * i));
-      }
-      int decided = count(mcdc, "total") - count(mcdc, "open");
-      row.add(decided + " of " + count(mcdc, "total"));
-      Results.row(table, row.toArray());
-      functions++;
-      combinedCovered += inSuite(result(alone.getLast(), function));
-      feasible += count(conditions, "total") - count(conditions, "infeasible");
-      mcdcDecided += decided;
-      mcdcTargets += count(mcdc, "total");
+    JsonNode criteria = generate(file, function, "--criterion=condition,mcdc").required("criteria");
+    JsonNode conditions = criteria.required(0).required("targets");
+    JsonNode mcdc = criteria.required(1).required("targets");
+    List<Object> row = new ArrayList<>(List.of(function, count(conditions, "total")));
+    for (int i = 0; i < alone.size(); i++) {
+      JsonNode result = alone.get(i);
+      double percent = 100.0 * inSuite(result) / count(conditions, "total");
+      percents[i] += percent;
+      printedPercents[i] += Integer.parseInt(cells.get(2 + 2 * i));
+      row.add((int) percent + ", " + coverageTests(result));
+      row.add(cells.get(2 + 2 * i) + ", " + cells.get(3 + 2 * i));
     }
+    int decided = count(mcdc, "total") - count(mcdc, "open");
+    row.add(decided + " of " + count(mcdc, "total"));
+    Results.row(table, row.toArray());
+    functions++;
+    combinedCovered += inSuite(alone.getLast());
+    feasible += count(conditions, "total") - count(conditions, "infeasible");
+    mcdcDecided += decided;
+    mcdcTargets += count(mcdc, "total");
   }
 
-  /** One run for all functions of a file. The greedy suite adds no tests to the strategy's. */
-  private Generated generate(Path file, List<List<String>> printed, String... more)
+  /** The result of one function. The greedy suite adds no tests to the strategy's. */
+  private JsonNode generate(Path file, String function, String... more)
       throws IOException, InterruptedException {
     List<String> options = new ArrayList<>(List.of(more));
     options.addAll(List.of("--minimise=greedy", "--deterministic", "--budget=" + budget));
-    printed.stream().skip(1).forEach(cells -> options.add("--function=" + cells.get(1)));
-    return Generated.of(Arguments.ROOT, scratch, file, printed.getFirst().get(1), options);
-  }
-
-  private static JsonNode result(Generated run, String function) throws IOException {
-    return ResultReader.tree(run.folder().resolveSibling(function).resolve("result.json"));
+    return Generated.of(Arguments.ROOT, scratch, file, function, options).result();
   }
 
   private static long coverageTests(JsonNode result) {

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.farkas.benchmarks.Measured;
-import org.farkas.report.json.ResultReader;
+import org.farkas.benchmarks.Generated;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One run of {@code farkas generate} on all functions of a program, each tested by itself.
+ * Runs of {@code farkas generate} on the functions of a program. Each function has a run of its
+ * own, so that the tests of its callers do not count for it.
  *
  * @param results one for each function
  * @param trees the solved trees, if the run exported its programs
@@ -32,37 +32,21 @@ record TreeRun(List<JsonNode> results, List<Tree> trees) {
     }
   }
 
-  static TreeRun of(Path root, Path scratch, Path file, boolean export, List<String> options)
+  static TreeRun of(
+      Path root, Path scratch, Path file, String function, boolean export, List<String> options)
       throws Exception {
-    Path out = Files.createTempDirectory(scratch, "out");
     Path programs = Files.createTempDirectory(scratch, "programs");
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                root.resolve("farkas").toString(),
-                "generate",
-                file.toString(),
-                "--all",
-                "--scope=function",
-                "--jobs=1",
-                "--out=" + out));
-    command.addAll(options);
+    List<String> all = new ArrayList<>(List.of("--scope=function", "--jobs=1"));
+    all.addAll(options);
     if (export) {
-      command.add("--export-lp=" + programs);
+      all.add("--export-lp=" + programs);
     }
-    Measured run = Measured.timed(command, scratch);
-    if (run.exit() > 1) {
-      throw new IOException("%s: exit code %d: %s".formatted(file, run.exit(), run.output()));
-    }
+    Generated run = Generated.of(root, scratch, file, function, all);
     List<Tree> trees = new ArrayList<>();
     for (Path index : files(programs, "trees.csv")) {
       Files.readAllLines(index).stream().skip(1).map(Tree::parse).forEach(trees::add);
     }
-    List<JsonNode> results = new ArrayList<>();
-    for (Path result : files(out, "result.json")) {
-      results.add(ResultReader.tree(result));
-    }
-    return new TreeRun(results, trees);
+    return new TreeRun(List.of(run.result()), trees);
   }
 
   private static List<Path> files(Path folder, String name) throws IOException {

@@ -16,8 +16,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.benchmarks.Arguments;
 import org.farkas.benchmarks.Results;
-import org.farkas.frontend.clang.ClangFrontEnd;
-import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -101,26 +99,25 @@ public final class Trees {
   }
 
   private Program measure(String name, Map<String, String> printed) throws Exception {
-    Path file = root.resolve("benchmarks/data/edges/" + name + ".c");
-    SourceModel source =
-        ClangFrontEnd.load(file, List.of(), Files.createTempDirectory(scratch, "source")).source();
+    EdgeProgram program = EdgeProgram.read(root, name, scratch);
     return new Program(
         printed,
-        source.functions().stream().mapToInt(each -> source.edges().of(each.name()).edges()).sum(),
-        generate(file, true, EDGES, TREES),
-        generate(file, false, EDGES, TREES, "--tree-repeats=2"),
-        generate(file, false, EDGES, TREES, "--tree-solver=smt"),
-        generate(file, false, EDGES),
-        generate(file, true, ALL_EDGES, TREES));
+        program.edges(),
+        generate(program, true, EDGES, TREES),
+        generate(program, false, EDGES, TREES, "--tree-repeats=2"),
+        generate(program, false, EDGES, TREES, "--tree-solver=smt"),
+        generate(program, false, EDGES),
+        generate(program, true, ALL_EDGES, TREES));
   }
 
-  private TreeRun generate(Path file, boolean export, String... options) throws Exception {
-    return TreeRun.of(
-        root,
-        scratch,
-        file,
-        export,
-        Stream.concat(Stream.of(options), Stream.of("--budget=" + budget)).toList());
+  private TreeRun generate(EdgeProgram program, boolean export, String... options)
+      throws Exception {
+    List<String> all = Stream.concat(Stream.of(options), Stream.of("--budget=" + budget)).toList();
+    List<TreeRun> runs = new ArrayList<>();
+    for (String function : program.functions()) {
+      runs.add(TreeRun.of(root, scratch, program.file(), function, export, all));
+    }
+    return TreeRun.sum(runs);
   }
 
   private static Program total(List<Program> programs) {

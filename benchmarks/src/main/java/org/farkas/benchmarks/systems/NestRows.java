@@ -1,9 +1,13 @@
 package org.farkas.benchmarks.systems;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -49,7 +53,7 @@ record NestRows(Runs runs, int perShape) {
     List<Runs.Units> all =
         runs.bySeed(
             system, List.of(Runs.line(file, "--all --deterministic --minimise=greedy " + options)));
-    double one = 100.0 / all.getFirst().results().size();
+    double one = 100.0 / (double) nestsOf(all.getFirst(), _ -> true).count();
     Runs.row(
         "% of the nests with `" + options + "`",
         "%s; with any seed %.1f"
@@ -58,9 +62,20 @@ record NestRows(Runs runs, int perShape) {
                 one * (double) all.stream().flatMap(NestRows::covered).distinct().count()));
   }
 
+  /** The nests without an open target. */
   private static Stream<String> covered(Runs.Units run) {
+    Set<String> open =
+        nestsOf(run, it -> it.required("verdict").asText().equals("open"))
+            .collect(Collectors.toSet());
+    return nestsOf(run, _ -> true).filter(it -> !open.contains(it));
+  }
+
+  /** The nests that have such a target. */
+  private static Stream<String> nestsOf(Runs.Units run, Predicate<JsonNode> target) {
     return run.results().stream()
-        .filter(it -> it.requiredAt("/targets/open").asInt() == 0)
-        .map(it -> it.requiredAt("/unit/function").asText());
+        .flatMap(it -> it.required("items").valueStream())
+        .filter(target)
+        .map(it -> it.required("function").asText())
+        .distinct();
   }
 }

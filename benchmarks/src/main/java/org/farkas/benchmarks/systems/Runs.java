@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /** Runs of {@code farkas generate}, each on one processor. A finished run is not repeated. */
 @NullMarked
 record Runs(Path root, Path folder, Executor pool, int seeds) {
-  /** The results of all units of some runs. */
+  /** The results of some runs: one for each C file or Java class. */
   record Units(List<JsonNode> results) {
     int count(String kind) {
       return results.stream().mapToInt(it -> it.at("/targets/" + kind).asInt()).sum();

@@ -5,11 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.benchmarks.papers.EdgeProgram;
 import org.jspecify.annotations.NullMarked;
 
 /** The systems that use no random inputs. */
@@ -78,18 +77,12 @@ record SolverRows(Runs runs) {
   }
 
   void tiwari() throws IOException {
-    Map<String, String> functions = new TreeMap<>();
-    printed("tiwari")
-        .forEach(it -> functions.merge(it.getFirst(), " --function=" + it.get(1), String::concat));
+    String options = "--minimise=greedy --deterministic --budget=3s --function=";
     Runs.Units all =
         runs.of(
             "tiwari",
-            functions.entrySet().stream()
-                .map(
-                    it ->
-                        Runs.line(
-                            own("tiwari/" + it.getKey()),
-                            "--minimise=greedy --deterministic --budget=3s" + it.getValue()))
+            printed("tiwari")
+                .map(it -> Runs.line(own("tiwari/" + it.getFirst()), options + it.get(1)))
                 .toList());
     Runs.row(
         "mean condition coverage of the suites, %",
@@ -106,19 +99,17 @@ record SolverRows(Runs runs) {
                     .orElseThrow()));
   }
 
+  /** Each function has a run of its own, so that the tests of its callers do not count for it. */
   void tao() throws IOException {
-    Runs.row(
-        "unconstrained edges",
-        runs.of(
-                "tao",
-                printed("edges")
-                    .map(
-                        it ->
-                            Runs.line(
-                                own("edges/" + it.getFirst() + ".c"),
-                                "--all --scope=function --budget=10s"))
-                    .toList())
-            .verdicts());
+    List<List<String>> lines = new ArrayList<>();
+    for (List<String> cells : printed("edges").toList()) {
+      EdgeProgram program = EdgeProgram.read(runs.root(), cells.getFirst(), runs.folder());
+      for (String function : program.functions()) {
+        lines.add(
+            Runs.line(program.file(), "--scope=function --budget=10s --function=" + function));
+      }
+    }
+    Runs.row("unconstrained edges", runs.of("tao", lines).verdicts());
   }
 
   private Stream<List<String>> printed(String folder) throws IOException {
