@@ -130,6 +130,29 @@ class CampaignTest extends ProjectFixture {
         .isEqualTo("exit 0\n");
   }
 
+  @Test
+  @InTier(Tier.ALL)
+  void aNamedFunctionGetsItsStoredRangeAndTheSuiteOfALocalRun() throws Exception {
+    file(
+        "src/fee.c",
+        """
+        int fee(int a) { return a > 9 ? 2 : 0; }
+        int tax(int a) { return a > 9 ? 3 : 0; }
+        """);
+    String generate = "'%s/farkas' generate src/fee.c --function fee".formatted(CHECKOUT) + OPTIONS;
+    assertThat(output(generate + " --range a=0..5")).startsWith("exit 0");
+    assertThat(shell("cp -R farkas-out local")).isZero();
+    edit("src/fee.c", "? 2 : 0", "? 2 : a > 7 ? 1 : 0");
+
+    assertThat(output(generate + " --spark 'local[1]'")).startsWith("exit 0");
+
+    assertThat(searched()).containsExactly("fee");
+    assertThat(notCoveredByFunction(result(output(), "fee")))
+        .containsExactly("fee: a > 9 true infeasible", "fee: a > 7 true infeasible");
+    assertThat(output(generate + " --out local")).startsWith("exit 0");
+    assertThat(output("diff -r farkas-out/tests local/tests")).isEqualTo("exit 0\n");
+  }
+
   /** Kills the child processes that work on a file. The thread that does has its name. */
   private static void kill(String file, Set<Long> killed) {
     ProcessHandle.current()
@@ -292,8 +315,8 @@ class CampaignTest extends ProjectFixture {
         .contains("--spark must be local[N] or spark://HOST:PORT", "spark-submit");
     assertThat(run("--spark", "local[2]", "--spark-conf", "cores")).isEqualTo(2);
     assertThat(errors.toString()).contains("'cores' is not a property of Spark");
-    assertThat(run(root().resolve("src/gate.c"), "--spark", "local[2]", "--all")).isEqualTo(2);
-    assertThat(errors.toString()).contains("--spark is for project runs");
+    assertThat(run("--spark", "local[2]", "--existing")).isEqualTo(2);
+    assertThat(errors.toString()).contains("--existing cannot be used with --spark");
     assertThat(output().resolve("modules")).doesNotExist();
   }
 
