@@ -350,7 +350,7 @@ final class CSuiteTrials {
     throw DiagnosticException.unsupported(
         "source-not-compilable",
         "Farkas cannot build a test program for this file with gcc or clang: " + refusal.why(),
-        "the tests are stored as data; run them with 'farkas replay'"
+        "remove that cause, or leave the file out with --exclude"
             + (ASSEMBLER_ERROR.matcher(refusal.why()).find()
                 ? ". If the file has assembly for a microcontroller, name it: --"
                     + " -mcpu=cortex-m4"

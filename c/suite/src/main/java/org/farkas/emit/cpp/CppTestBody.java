@@ -104,11 +104,9 @@ public final class CppTestBody {
   /** Why the test cannot be part of a suite, if that is so. */
   public Optional<String> obstacle() {
     if (test.finding().isPresent()) {
-      return Optional.of(
-          "it meets a fault or an unsupported construct; run it with 'farkas replay'");
+      return Optional.of("it meets a fault or an unsupported construct");
     }
     return CppObstacles.of(test.inputs(), test.run())
-        .map(reason -> reason + "; run it with 'farkas replay'")
         .or(
             () ->
                 objects.complete()
