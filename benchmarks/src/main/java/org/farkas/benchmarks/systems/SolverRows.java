@@ -20,17 +20,21 @@ record SolverRows(Runs runs) {
 
   void arc(Path originals) {
     String options = "--criterion=condition --scope=all --budget=5m --function=";
-    List<List<String>> lines =
-        new ArrayList<>(List.of(Runs.line(originals.resolve("tcas.c"), options + "alt_sep_test")));
-    "01234567_"
-        .chars()
-        .forEach(
-            it -> lines.add(Runs.line(originals.resolve("week.c"), options + "week" + (char) it)));
-    Runs.Units all = runs.of("arc", lines);
-    all.results()
-        .forEach(
-            it ->
-                Runs.row(it.at("/unit/function").asText(), new Runs.Units(List.of(it)).verdicts()));
+    List<String> functions = new ArrayList<>(List.of("alt_sep_test"));
+    "01234567_".chars().forEach(it -> functions.add("week" + (char) it));
+    Runs.Units all =
+        runs.of(
+            "arc",
+            functions.stream()
+                .map(
+                    it ->
+                        Runs.line(
+                            originals.resolve(it.startsWith("week") ? "week.c" : "tcas.c"),
+                            options + it))
+                .toList());
+    for (int i = 0; i < functions.size(); i++) {
+      Runs.row(functions.get(i), new Runs.Units(List.of(all.results().get(i))).verdicts());
+    }
     Runs.row("all", all.verdicts());
   }
 
