@@ -281,8 +281,9 @@ public final class Options {
   public static final Option<Integer> CALLS =
       number("calls", "N", INPUTS, C, NOT_CPP, new Default("1"))
           .help(
-              "Let a test call the function up to N times (default: 1).",
-              "This reaches state such as static locals. Above 32, tests also repeat a call in a"
+              "Let a test call the function up to N times.",
+              "This reaches state such as static locals. By default, Farkas repeats a call only for"
+                  + " targets that need it. Above 32, tests also repeat a call in a"
                   + " loop.");
   public static final Option<Integer> VOLATILE_READS =
       number("volatile-reads", "N", INPUTS, FILE, C, NOT_CPP, new Default("0"))
