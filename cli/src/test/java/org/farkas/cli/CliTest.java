@@ -17,7 +17,6 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 import org.farkas.report.console.Style;
-import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.entries.Preparations;
 import org.farkas.source.marks.MarkRequest;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,17 +117,14 @@ class CliTest {
     assertThat(options.work().jobs()).isEqualTo(2);
     assertThat(options.force()).isTrue();
     assertThat(options.shapes().globalsAreInputs()).isFalse();
-    assertThat(options.source())
-        .isEqualTo(
-            new SourceRequest(
-                Path.of(sketch()),
-                List.of(),
-                List.of("-I", "include", "-DX=--all"),
-                new MarkRequest(Set.of(), Optional.empty(), true),
-                EntryRequest.DIRECT.with(
-                    Preparations.chosenFor(new Preparations.Options("", "", false))),
-                true,
-                true));
+    SourceRequest source = options.source();
+    assertThat(source.file()).isEqualTo(Path.of(sketch()));
+    assertThat(source.clangFlags()).containsExactly("-I", "include", "-DX=--all");
+    assertThat(source.marks()).isEqualTo(new MarkRequest(Set.of(), Optional.empty(), true));
+    assertThat(source.entries().preparations())
+        .isEqualTo(Preparations.chosenFor(new Preparations.Options("", "", false)));
+    assertThat(source.wrap()).isTrue();
+    assertThat(source.allowUncontained()).isTrue();
   }
 
   @ParameterizedTest
@@ -219,7 +215,7 @@ class CliTest {
         .doesNotContain("\tat ");
     String file = err.toString().replaceFirst("(?s).*report it and attach (\\S+).*", "$1");
     assertThat(Files.readString(Path.of(file)))
-        .contains("arguments: list sketch.c", "IllegalStateException", "\tat ");
+        .contains("arguments: list " + sketch(), "IllegalStateException", "\tat ");
     Files.delete(Path.of(file));
   }
 
@@ -244,16 +240,17 @@ class CliTest {
             """
                                                                            condition-  multiple-               mcdc-          unconstrained-
             function  decisions  conditions  statement  branch  condition    decision  condition  mcdc  unique-cause  values           edges
-            f                 1           2          0       4          4           6          3     6             4       0               4
+            f                 1           2          5       4          4           6          3     7             5       0               3
 
-            f, sketch.c:1:1
-                    1:1  d0   if a && b
-                    1:1    c0   a
-                    1:6    c1   b
-                  100:1  s0   switch (x)
-                  101:3    case0  case 4
-                  100:1    case1  no label matches
-            """);
+            f, %s:1:5
+                    2:7  d0   if a && b
+                    2:7    c0   a
+                   2:12    c1   b
+                   3:11  s0   switch (x)
+                   3:16    case0  case 4
+                    3:3    case1  no label matches
+            """
+                .formatted(sketch()));
   }
 
   @Test

@@ -323,8 +323,7 @@ class EndToEndTest extends CommandLineFixture {
   void replayTellsOnceWhatSeveralCriteriaMiss() throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("unit.c"),
-            "int f(int x, int y) { if (y) { if (!x) return 1; } return 0; }");
+            folder.resolve("unit.c"), "int f(int x) { if (x) { if (!x) return 1; } return 0; }");
     Path results = folder.resolve("out");
     farkas(
         "generate",
@@ -335,9 +334,8 @@ class EndToEndTest extends CommandLineFixture {
         "branch,condition,mcdc",
         "--out",
         results.toString());
-    Files.writeString(file, Files.readString(file).replace("if (y)", "if (x)"));
-    farkas("replay", results.toString());
-    assertThat(out.toString().lines().filter(line -> line.contains("`x` false not covered")))
+    farkas("replay", functionFolder("f").toString());
+    assertThat(out.toString().lines().filter(line -> line.endsWith("`x` false not covered")))
         .hasSize(1);
   }
 

@@ -110,8 +110,11 @@ public record Precondition(FunctionInfo function) {
    * what C says of the arguments of {@code main}.
    */
   public static boolean meant(UnitTask task, Machine machine, InputVector inputs) {
-    // Inputs that lie apart are made within what the options say.
-    return (SuspectPointers.shared(inputs).isEmpty() && task.options().aliases().isEmpty()
+    // Inputs that lie apart are made within what the options say, unless they are variants of a
+    // stored test, which may have been made under other options.
+    return (SuspectPointers.shared(inputs).isEmpty()
+                && task.options().aliases().isEmpty()
+                && task.seeds().isEmpty()
             || ContractWalk.keeps(inputs, task.options()))
         && MainArguments.keptBy(inputs)
         && task.precondition().map(each -> each.accepts(machine, inputs)).orElse(true);

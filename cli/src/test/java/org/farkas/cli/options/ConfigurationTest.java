@@ -104,7 +104,7 @@ class ConfigurationTest extends CommandLineFixture {
             "weights false");
     assertThat(itemsOf(both, "ring_put").toString()).contains("ring_ok");
     assertThat(itemsOf(both, "ring_sum").toString())
-        .contains("ring_sum/bounded-")
+        .contains("ring_sum/unrolling-")
         .doesNotContain("ring_ok");
   }
 

@@ -51,8 +51,8 @@ class OnePipelineTest extends ProjectFixture {
           - {function: ratio, reason: assembly}
         """);
 
-    assertThat(run(source, "--function=ratio")).as(said()).isEqualTo(ZERO_WITH_GAPS);
-    assertThat(said()).doesNotContain("Required");
+    assertThat(run(source, "--function=ratio")).as(said()).isZero();
+    assertThat(said()).contains("ratio in a.c").doesNotContain("Required");
     assertThat(run(source, "--function=ratio", "--require=mcdc=100")).as(said()).isZero();
   }
 
@@ -111,8 +111,17 @@ class OnePipelineTest extends ProjectFixture {
 
     assertThat(run("--function=gate", "--exclude=a.c")).isEqualTo(2);
     assertThat(errors.toString()).contains("defines 'gate'", "[unknown-function]");
-    assertThat(run("--all")).isEqualTo(2);
-    assertThat(errors.toString()).contains("--all tests one file", "--include");
+    assertThat(output().resolve("tests")).doesNotExist();
+  }
+
+  @Test
+  void allTestsEveryChosenFileOfAProject() throws IOException {
+    file("a.c", GATE);
+    file("b.c", "int b(void) { return 1; }\n");
+    file("c.c", "int c(void) { return 1; }\n");
+
+    assertThat(run("--all", "--exclude=a.c")).as(said()).isZero();
+    assertThat(searched()).containsExactly("b", "c");
   }
 
   @Test

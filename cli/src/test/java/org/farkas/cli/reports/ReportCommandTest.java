@@ -77,14 +77,6 @@ class ReportCommandTest extends CommandLineFixture {
     assertThat(generate(SOURCE, "--all", "--format", "html")).as(said()).isZero();
     assertThat(index()).contains("5 of 5 required");
 
-    Path other =
-        Files.writeString(
-            folder.resolve("other.c"),
-            "#include \"unit.c\"\nint other(int x) { return sign(x); }\n");
-    assertThat(farkas("generate", other.toString(), "--function=other", "--out=" + results()))
-        .as(said())
-        .isZero();
-
     source("\n" + SOURCE);
     assertThat(explain("unit.c:3")).contains("has changed since it was tested", "`x < 0` true");
 
@@ -94,9 +86,33 @@ class ReportCommandTest extends CommandLineFixture {
         .contains("return x < 0 ? -1");
 
     assertThat(generateAgain("\n" + SOURCE, "any")).as(said()).isZero();
-    assertThat(index())
-        .contains("4 of 4 required", "is left out, because it is about another version of unit.c");
+    assertThat(index()).contains("4 of 4 required");
     assertThat(explain("unit.c:4")).contains("return x < 0 ? -1").doesNotContain("has changed");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aResultAboutAnotherVersionOfAHeaderIsLeftOut() throws IOException {
+    String header = "static int sign(int x) { return x < 0 ? -1 : 1; }\n";
+    for (String name : List.of("a", "b")) {
+      header = "\n" + header;
+      Files.writeString(folder.resolve("sign.h"), header);
+      Path file =
+          Files.writeString(
+              folder.resolve(name + ".c"),
+              "#include \"sign.h\"\nint %s(int x) { return sign(x); }\n".formatted(name));
+      assertThat(
+              farkas(
+                  "generate",
+                  file + "",
+                  "--function=" + name,
+                  "--format=html",
+                  "--out=" + results()))
+          .as(said())
+          .isZero();
+    }
+    assertThat(index())
+        .contains("4 of 4 required", "is left out, because it is about another version");
   }
 
   @Test

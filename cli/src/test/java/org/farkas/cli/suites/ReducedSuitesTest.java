@@ -54,7 +54,7 @@ class ReducedSuitesTest extends ProjectFixture {
 
     assertThat(notInSuite(result("f"))).containsExactly("x == 3 true");
     assertThat(words()).contains("(only with cmocka)");
-    assertThat(suite("f")).contains("cmocka_unit_test", "test_f_returns_0");
+    assertThat(suiteAndHeader("f")).contains("cmocka.h", "test_f_returns_0");
   }
 
   @Test
@@ -110,8 +110,8 @@ class ReducedSuitesTest extends ProjectFixture {
 
     assertThat(testsOf("f")).contains("expect_int(result");
     assertThat(Files.readString(results().resolve("tests/findings_unit.c")))
-        .contains("unit.c:4")
-        .doesNotContain("unit.c:3");
+        .contains("finding_f_")
+        .doesNotContain("f(5,");
     assertThat(words()).contains("it needs the stub for probe");
   }
 
@@ -157,7 +157,7 @@ class ReducedSuitesTest extends ProjectFixture {
         #include <sys/stat.h>
         """;
     assertThat(notCoveredIn(text)).isEmpty();
-    assertThat(suite("f"))
+    assertThat(suiteAndHeader("f"))
         .contains("#undef EBUSY\n#undef _Spare\n#undef __tight\n#undef st_mtime\n");
   }
 

@@ -299,6 +299,9 @@ public final class CProject implements Project, AutoCloseable {
     inScope = modules;
     if (!functions.isEmpty()) {
       modules = FunctionFiles.of(this, path, functions);
+      if (whole.cancelled()) {
+        throw DiagnosticException.resources("interrupted", "interrupted while reading a file", "");
+      }
       inScope.stream().filter(it -> !modules.contains(it)).forEach(CModule::release);
     }
     if (options.onlyMeasures()) {
