@@ -21,7 +21,11 @@ public record EdgeProgram(Path file, List<String> functions, int edges) {
     Path file = root.resolve("benchmarks/data/edges/" + name + ".c");
     SourceModel source =
         ClangFrontEnd.load(file, List.of(), Files.createTempDirectory(scratch, "source")).source();
-    List<String> functions = source.functions().stream().map(FunctionInfo::name).toList();
+    List<String> functions =
+        source.functions().stream()
+            .filter(it -> it.defined() && !it.fromSystemHeader())
+            .map(FunctionInfo::name)
+            .toList();
     return new EdgeProgram(
         file, functions, functions.stream().mapToInt(it -> source.edges().of(it).edges()).sum());
   }
