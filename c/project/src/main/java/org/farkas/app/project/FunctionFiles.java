@@ -4,11 +4,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
+import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.job.Suggestions;
+import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.job.UnitSelection;
 import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
@@ -37,7 +40,7 @@ final class FunctionFiles {
     Set<CModule> found = new HashSet<>();
     List<String> wanted = new ArrayList<>(names);
     while (!wanted.isEmpty()) {
-      CModule module = definer(modules, path, wanted.getFirst());
+      CModule module = definer(project, path, wanted.getFirst());
       DecisionModel model = module.readEarly().orElseThrow();
       List<String> own = wanted.stream().filter(it -> UnitSelection.defines(model, it)).toList();
       module.checkOptions();
@@ -48,22 +51,42 @@ final class FunctionFiles {
     return modules.stream().filter(found::contains).toList();
   }
 
-  private static CModule definer(List<CModule> modules, Path path, String name) {
+  private static CModule definer(CProject project, Path path, String name) {
     String word = "\\b" + Pattern.quote(name.replaceFirst("\\(.*", "").replaceFirst(".*::", ""));
+    String definition = word + "\\s*\\([^;{]*\\{";
     List<CModule> candidates =
-        Stream.of("(?m)^(\\S.*)?" + word + "\\s*\\([^;{]*\\{", word + "(?!\\w)")
+        Stream.of("(?m)^(\\S.*)?" + definition, word + "(?!\\w)")
             .map(Pattern::compile)
-            .flatMap(pattern -> modules.stream().filter(each -> each.mentions(pattern)))
+            .flatMap(pattern -> project.chosen().stream().filter(each -> each.mentions(pattern)))
             .distinct()
             .toList();
-    for (CModule each : candidates) {
-      if (each.readEarly().filter(model -> UnitSelection.defines(model, name)).isPresent()) {
-        return each;
-      }
-    }
-    throw DiagnosticException.user(
-        "unknown-function",
-        "no chosen file of %s defines '%s'".formatted(path, name),
-        "check the name, and that include and exclude leave its file in");
+    return firstDefiner(candidates, name)
+        .or(() -> firstDefiner(ownersOfHeadersWith(project, Pattern.compile(definition)), name))
+        .orElseThrow(
+            () ->
+                DiagnosticException.user(
+                    "unknown-function",
+                    "no chosen file of %s defines '%s'".formatted(path, name),
+                    "check the name, and that include and exclude leave its file in"));
+  }
+
+  private static Optional<CModule> firstDefiner(List<CModule> candidates, String name) {
+    return candidates.stream()
+        .filter(it -> it.readEarly().filter(model -> UnitSelection.defines(model, name)).isPresent())
+        .findFirst();
+  }
+
+  /** The modules that include a header with a match, unless the header belongs to another one. */
+  private static List<CModule> ownersOfHeadersWith(CProject project, Pattern pattern) {
+    IncludeGraph graph = IncludeGraph.below(project.root());
+    return project.chosen().stream()
+        .filter(
+            module -> {
+              Path file = Path.of(module.file());
+              return graph.includedBy(List.of(file)).stream()
+                  .filter(header -> !project.headerOwners.belongsToOther(header, file))
+                  .anyMatch(header -> project.mentions(header, pattern));
+            })
+        .toList();
   }
 }
