@@ -35,6 +35,23 @@ class CppDeliveryTest extends CppFixture {
   void aTestThatReturnsIsPreferredToOneThatCannotBeWritten() throws IOException {
     String text =
         """
+        #include <stdlib.h>
+        int apply(int mode, int limit) {
+          int factor = 1;
+          if (mode == 2) factor = 4;
+          if (limit != 100) abort();
+          return factor;
+        }
+        """;
+    assertThat(notCoveredBy("apply", text, "--framework", "plain")).isEmpty();
+    assertThat(notInSuite(result("apply"))).containsExactly("limit != 100 true");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aTestMayEndInTheStubOfAFunctionThatNeverReturns() throws IOException {
+    String text =
+        """
         [[noreturn]] void panic(int line);
         int apply(int mode, int limit) {
           int factor = 1;
@@ -43,8 +60,10 @@ class CppDeliveryTest extends CppFixture {
           return factor;
         }
         """;
+
     assertThat(notCoveredBy("apply", text, "--framework", "plain")).isEmpty();
-    assertThat(notInSuite(result("apply"))).containsExactly("limit != 100 true");
+
+    assertThat(notInSuite(result("apply"))).as(said()).isEmpty();
   }
 
   @Test

@@ -235,7 +235,8 @@ public final class StubPlan {
     Set<String> completed = Set.of();
     if (shape.neverReturns(file.text())) {
       StubResults.Outcome simple = outcomes.removeFirst();
-      String ending = StubResults.SKIPPED + "farkas_exit(0);";
+      // In a suite, farkas_exit always exits with 1, so that an unexpected call fails its test.
+      String ending = StubResults.SKIPPED + "farkas_exit(1);";
       outcomes.add(
           new StubResults.Outcome(simple.type(), simple.spelling(), ending, simple.complete()));
     } else {
