@@ -131,10 +131,11 @@ class FirmwareTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void aSingleFunctionIsRepeatedOnlyOnRequest() throws Exception {
+  void aFunctionIsRepeatedOnlyAsOftenAsRequested() throws Exception {
     Path source = file("a.c", "int tick(void) { static int ms; return ++ms >= 500 ? 1 : 0; }\n");
 
-    assertThat(run(source, "--all", "--deterministic", "--budget", "1s")).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(run(source, "--all", "--deterministic", "--budget", "1s", "--calls", "1"))
+        .isEqualTo(ZERO_WITH_GAPS);
     assertThat(said()).contains("--calls");
     assertThat(run(source, "--all", "--deterministic", "--budget", "1s", "--calls", "499"))
         .isEqualTo(ZERO_WITH_GAPS);

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.job.Suggestions;
-import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.job.UnitSelection;
 import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
@@ -72,7 +71,8 @@ final class FunctionFiles {
 
   private static Optional<CModule> firstDefiner(List<CModule> candidates, String name) {
     return candidates.stream()
-        .filter(it -> it.readEarly().filter(model -> UnitSelection.defines(model, name)).isPresent())
+        .filter(
+            it -> it.readEarly().filter(model -> UnitSelection.defines(model, name)).isPresent())
         .findFirst();
   }
 
