@@ -37,17 +37,13 @@ public record Delivered(
     this(files, remarks, problem, _ -> Map.of());
   }
 
-  public Delivered withFiles(List<OutputFile> others) {
-    return new Delivered(others, remarks, problem, mutants);
-  }
-
   /** A suite for which no test program could be written. */
   public static Delivered withoutPrograms(
-      SuitePlan plan, List<OutputFile> files, DiagnosticException problem) {
+      SuitePlan plan, DiagnosticException problem) {
     Map<String, Remark> remarks = new HashMap<>();
     plan.tests().forEach(test -> remarks.put(test.name(), notWritten(problem)));
     plan.findings().forEach(name -> remarks.put(name, notWritten(problem)));
-    return new Delivered(files, remarks, Optional.of(problem));
+    return new Delivered(List.of(), remarks, Optional.of(problem));
   }
 
   /** The remark on a test whose program is missing. */

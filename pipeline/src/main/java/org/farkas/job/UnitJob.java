@@ -182,7 +182,7 @@ public final class UnitJob {
       if (e.diagnostic().code().equals(FullDisk.CODE)) {
         throw e;
       }
-      return Delivered.withoutPrograms(plan, List.of(), e);
+      return Delivered.withoutPrograms(plan, e);
     }
   }
 }

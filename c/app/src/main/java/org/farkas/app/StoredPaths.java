@@ -12,15 +12,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record StoredPaths(String folder, Path file, List<Path> others, List<String> flags) {
-  /** The names that the user gave, in the working folder. */
-  public static StoredPaths asGiven(SourceRequest request) {
-    return new StoredPaths(
-        Path.of("").toAbsolutePath().toString(),
-        request.file(),
-        request.others(),
-        request.clangFlags());
-  }
-
   public List<String> otherNames() {
     return others.stream().map(Path::toString).toList();
   }

@@ -30,7 +30,7 @@ import org.farkas.testcase.scenario.Scenario;
  * One source file, ready for searching its functions. Different functions may be searched by
  * different threads at the same time.
  */
-public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
+public interface UnitEngine extends CheckedProgram, UnitSearcher {
 
   /** What the user should know about how the file was read. */
   List<String> notes();
@@ -173,13 +173,9 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
     }
   }
 
-  /** A searched unit whose tests are to be written. */
+  /** A searched unit whose tests are to be stored. */
   record Delivery(
-      String function,
-      GenerateOptions options,
-      StrategyResult result,
-      SuitePlan plan,
-      OutputFolder folder) {}
+      String function, GenerateOptions options, StrategyResult result, SuitePlan plan) {}
 
   /** Opens source files. */
   @FunctionalInterface

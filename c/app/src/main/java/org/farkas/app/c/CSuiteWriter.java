@@ -97,11 +97,11 @@ final class CSuiteWriter implements SuiteWriter {
             releasesMemory,
             PointerNumbers.areMadeBy(program.module(), reached),
             options.assertedCalls(program.module(), program.source()),
-            LiteralValues.of(engine, order, options));
+            LiteralValues.of(engine, options));
   }
 
   @Override
-  public Optional<String> remark(GenerateOptions options) {
+  public Optional<String> projectRemark(GenerateOptions options, String file) {
     return output(options).flatMap(FrameworkSuite::remark);
   }
 

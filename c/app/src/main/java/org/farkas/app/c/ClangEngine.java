@@ -583,7 +583,7 @@ public final class ClangEngine implements UnitEngine {
         .toList();
   }
 
-  /** Writes the suite of a function or a module, and tries it. */
+  /** Writes the suite of a module, and tries it. */
   public TriedSuite suite(SuiteOrder order, GenerateOptions options) {
     return SuiteMutants.write(suites, program, order, options);
   }
@@ -600,11 +600,6 @@ public final class ClangEngine implements UnitEngine {
   }
 
   @Override
-  public Optional<Delivered> draft(Delivery delivery) {
-    return draft(() -> SuiteOrder.of(delivery, program), delivery.options());
-  }
-
-  @Override
   public Collection<Path> userFiles() {
     return program.userFiles();
   }
@@ -614,33 +609,9 @@ public final class ClangEngine implements UnitEngine {
     program.mutated().keepOnly(functions);
   }
 
-  @Override
-  public Delivered deliver(Delivery delivery) {
-    StoredPaths paths = StoredPaths.asGiven(request);
-    try {
-      TriedSuite suite = suite(SuiteOrder.of(delivery, program), delivery.options());
-      Delivered programs = suite.delivered();
-      List<OutputFile> files = new ArrayList<>();
-      files.add(InputsFile.of(delivery, this, programs.remarks(), paths));
-      files.addAll(programs.files());
-      if (!programs.files().isEmpty()) {
-        files.add(OutputFile.text("tests/" + Confinement.SOURCE, Confinement.text(), false));
-      }
-      return programs.withFiles(files);
-    } catch (DiagnosticException e) {
-      OutputFile inputs = InputsFile.of(delivery, this, Map.of(), paths); // the inputs stay
-      return Delivered.withoutPrograms(delivery.plan(), List.of(inputs), e);
-    }
-  }
-
-  /** The {@link #remark} for a file of a project, whose format may be for the other language. */
+  /** What the user should know about the format of the suites before a run. */
   public Optional<String> projectRemark(GenerateOptions options, String file) {
     return suites.projectRemark(options, file);
-  }
-
-  @Override
-  public Optional<String> remark(GenerateOptions options) {
-    return suites.remark(options);
   }
 
   /** What a test can assert beyond the values of a native run. */

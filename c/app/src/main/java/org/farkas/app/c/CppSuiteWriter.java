@@ -73,7 +73,7 @@ final class CppSuiteWriter implements SuiteWriter {
             format,
             stateful,
             options.assertedCalls(engine.program().module(), engine.source()),
-            LiteralValues.of(engine, order, options));
+            LiteralValues.of(engine, options));
     return new CppDelivery(
         engine.program(),
         order,
@@ -85,17 +85,6 @@ final class CppSuiteWriter implements SuiteWriter {
 
   private Observation observe(InputVector inputs) {
     return engine.observe(inputs, MAX_OBSERVED_INSTRUCTIONS);
-  }
-
-  @Override
-  public Optional<String> remark(GenerateOptions options) {
-    Optional<SuiteFormat> unsupported = options.format().filter(each -> !supports(each));
-    if (unsupported.isPresent()) {
-      throw ClangFlags.notForCpp(
-          "suites for %s are not supported for C++".formatted(unsupported.get().name()),
-          "use --framework googletest, catch2, doctest or plain");
-    }
-    return Optional.empty();
   }
 
   @Override

@@ -36,9 +36,8 @@ final class LiteralValues {
 
   private LiteralValues() {}
 
-  /** Only the suite of a whole file pins them. */
-  static PinnedValues of(ClangEngine engine, SuiteOrder order, GenerateOptions options) {
-    return options.checks().pinsValues() && order.function().isEmpty()
+  static PinnedValues of(ClangEngine engine, GenerateOptions options) {
+    return options.checks().pinsValues()
         ? of(engine.source(), engine.program().module(), engine.userFiles())
         : PinnedValues.NONE;
   }

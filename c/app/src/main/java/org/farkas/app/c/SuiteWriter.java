@@ -18,15 +18,6 @@ interface SuiteWriter {
     return Optional.empty();
   }
 
-  /**
-   * What the user should know about the format of the suites before a run.
-   *
-   * @throws org.farkas.base.DiagnosticException if the language has no suites in that format
-   */
-  Optional<String> remark(GenerateOptions options);
-
-  /** The same for a file of a project, where the format may be meant for the other language. */
-  default Optional<String> projectRemark(GenerateOptions options, String file) {
-    return remark(options);
-  }
+  /** What the user should know about the chosen format, which may be for the other language. */
+  Optional<String> projectRemark(GenerateOptions options, String file);
 }

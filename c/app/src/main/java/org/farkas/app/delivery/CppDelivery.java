@@ -378,12 +378,7 @@ public final class CppDelivery {
   }
 
   private CppSuite suiteOf(List<CppTestBody> some, Set<String> omitted, boolean incomplete) {
-    String title =
-        program
-            .source()
-            .function(order.function())
-            .map(FunctionInfo::signature)
-            .orElse(String.valueOf(program.originalFile().getFileName()));
+    String title = String.valueOf(program.originalFile().getFileName());
     return new CppSuite(
         new CppSuite.Subject(
             order.unit(),

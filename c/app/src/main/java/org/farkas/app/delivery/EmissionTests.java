@@ -43,7 +43,7 @@ final class EmissionTests {
       Optional<UnitEngine.PathTest> path = paths.apply(candidate.inputs());
       List<String> comments =
           path.map(UnitEngine.PathTest::comments)
-              .orElse(planned.mutant().map(each -> failsIf(each, "")).stream().toList());
+              .orElse(planned.mutant().map(EmissionTests::failsIf).stream().toList());
       EmissionTest plain =
           EmissionTest.of(
                   id(planned.name()),
@@ -75,69 +75,12 @@ final class EmissionTests {
     return PLACE.matcher(text).replaceAll("");
   }
 
-  static List<EmissionTest> of(UnitEngine.Delivery delivery) {
-    Map<Integer, Candidate> candidates = new HashMap<>();
-    delivery.result().candidates().forEach(each -> candidates.put(each.number(), each));
-    List<EmissionTest> tests = new ArrayList<>();
-    for (SuitePlan.PlannedTest planned : delivery.plan().tests()) {
-      Candidate candidate = Objects.requireNonNull(candidates.get(planned.test()));
-
-      EmissionTest test =
-          EmissionTest.of(
-              id(planned.name()),
-              planned.title() + candidate.fault().map(what -> ", then: " + what.text()).orElse(""),
-              candidate.inputs(),
-              candidate.run(),
-              justification(planned));
-      EmissionTest masked = test.skipping(Masks.of(candidate.unknown()));
-      tests.add(candidate.fault().map(RunFault::text).map(masked::showing).orElse(masked));
-    }
-    for (int i = 0; i < delivery.result().findings().size(); i++) {
-      Finding finding = delivery.result().findings().get(i);
-      tests.add(
-          EmissionTest.of(
-                  id(delivery.plan().findings().get(i)),
-                  finding.kind() + " at " + finding.where(),
-                  finding.inputs(),
-                  finding.run(),
-                  List.of(finding.message()))
-              .showing(finding.message()));
-    }
-    return tests;
-  }
-
   /** The name without {@code test_}, which emitters put before it. */
   static String id(String name) {
     return name.replaceFirst("^test_", "");
   }
 
-  private static String failsIf(Mutant mutant, String place) {
-    return "Fails if `%s`%s is %s.".formatted(mutant.text(), place, mutant.change());
-  }
-
-  /** What would be missing without the test. */
-  private static List<String> justification(SuitePlan.PlannedTest planned) {
-    // Several criteria may want the same.
-    List<String> lines =
-        planned.reasons().stream()
-            .filter(target -> target.kind() != Target.Kind.MUTANT)
-            .map(target -> "  " + target.where() + ": " + phrase(target))
-            .distinct()
-            .collect(Collectors.toCollection(ArrayList::new));
-    if (!lines.isEmpty()) {
-      lines.addFirst("First test to cover:");
-    }
-    planned.mutant().ifPresent(it -> lines.add(failsIf(it, " on line " + it.where().line())));
-    if (lines.isEmpty() && planned.reasons().isEmpty()) {
-      lines.add(
-          planned.kept()
-              ? "Kept from an earlier run (--seeds)."
-              : "Completes a unique-cause pair.");
-    }
-    return lines;
-  }
-
-  private static String phrase(Target target) {
-    return target.text() + " is " + target.outcome();
+  private static String failsIf(Mutant mutant) {
+    return "Fails if `%s` is %s.".formatted(mutant.text(), mutant.change());
   }
 }

@@ -55,15 +55,10 @@ public final class InputsFile {
 
   private InputsFile() {}
 
-  /**
-   * The file for a planned suite.
-   *
-   * @param remarks by the names of the tests, see {@link org.farkas.job.Delivered}
-   */
+  /** The file for a planned suite. */
   public static OutputFile of(
       UnitEngine.Delivery delivery,
       UnitEngine engine,
-      Map<String, Remark> remarks,
       StoredPaths paths) {
     GenerateOptions options = delivery.options();
     SourceModel source = engine.source();
@@ -73,11 +68,8 @@ public final class InputsFile {
     List<String> unclean = new ArrayList<>(delivery.plan().findings());
     for (SuitePlan.PlannedTest planned : delivery.plan().tests()) {
       Candidate candidate = candidates.get(planned.test());
-      // Where compilers or runs disagree, there is nothing to compare with.
       Optional<StoredResults> results =
           planned.clean()
-                  && (ReadSearch.needsValues(candidate.inputs())
-                      || !remarks.containsKey(planned.name()))
               ? Optional.of(
                   StoredResults.of(
                       source, candidate.inputs(), candidate.run(), Masks.of(candidate.unknown())))

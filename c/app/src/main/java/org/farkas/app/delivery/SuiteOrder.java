@@ -29,14 +29,12 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A suite to be written and tried.
  *
- * @param function the function under test; empty for a whole module
  * @param unit names the files
  * @param folder where the files will stand, absolute
  * @param flagsFrom the folder from which the relative paths of {@code flags} start
  */
 @NullMarked
 public record SuiteOrder(
-    String function,
     String unit,
     Path folder,
     List<EmissionTest> tests,
@@ -46,29 +44,14 @@ public record SuiteOrder(
     Budget repairs) {
   /** The same with a limit for the search for the tests that break it. */
   public SuiteOrder within(Budget limit) {
-    return new SuiteOrder(function, unit, folder, tests, plan, flags, flagsFrom, limit);
-  }
-
-  /** The suite of one function. */
-  public static SuiteOrder of(UnitEngine.Delivery delivery, Program program) {
-    Path folder = delivery.folder().path().toAbsolutePath().normalize().resolve("tests");
-    return new SuiteOrder(
-            delivery.function(),
-            delivery.function(),
-            folder,
-            EmissionTests.of(delivery),
-            delivery.plan(),
-            program.clangFlags(),
-            Path.of(""),
-            Budget.ofMillis(Long.MAX_VALUE))
-        .checking(delivery.options().source().marks().postcondition(), program.source());
+    return new SuiteOrder(unit, folder, tests, plan, flags, flagsFrom, limit);
   }
 
   /** The unchanged source does not check its postcondition, so a test that violates it must. */
   public SuiteOrder checking(Optional<Postcondition> postcondition, SourceModel source) {
     List<EmissionTest> checked =
         tests.stream().map(test -> checking(test, postcondition, source)).toList();
-    return new SuiteOrder(function, unit, folder, checked, plan, flags, flagsFrom, repairs);
+    return new SuiteOrder(unit, folder, checked, plan, flags, flagsFrom, repairs);
   }
 
   private static EmissionTest checking(
@@ -108,14 +91,12 @@ public record SuiteOrder(
     List<String> flags = new ArrayList<>(FlagPaths.within(program.clangFlags(), root));
     flags.removeIf(flag -> flag.startsWith(GeneratedFrom.PREFIX_MAP));
     return new SuiteOrder(
-        "", module, folder, tests, plan, flags, root, Budget.ofMillis(Long.MAX_VALUE));
+        module, folder, tests, plan, flags, root, Budget.ofMillis(Long.MAX_VALUE));
   }
 
   /** The functions that the tests call. */
   public List<String> functions() {
-    return function.isEmpty()
-        ? tests.stream().map(test -> test.inputs().kind().unit()).distinct().toList()
-        : List.of(function);
+    return tests.stream().map(test -> test.inputs().kind().unit()).distinct().toList();
   }
 
   /** The flags as they read from the suite's folder, and then further ones. */

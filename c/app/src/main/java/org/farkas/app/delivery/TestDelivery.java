@@ -119,7 +119,7 @@ public record TestDelivery(
     EmissionRequest whole =
         new EmissionRequest(
             program.source(),
-            order.function(),
+            /* function= */ "",
             order.unit(),
             suite,
             program.copies().nameOf(source).orElseGet(() -> includePath(folder, source)),

@@ -272,8 +272,8 @@ final class FunctionStore {
             /* forReaders= */ false);
     UnitEngine.Delivery delivery =
         new UnitEngine.Delivery(
-            function, options, result.asStrategyResult(), plan, module.layout.out());
-    OutputFile file = InputsFile.of(delivery, module.engine, Map.of(), module.paths);
+            function, options, result.asStrategyResult(), plan);
+    OutputFile file = InputsFile.of(delivery, module.engine, module.paths);
     module.layout.out().store(new OutputFile(folder + "/" + file.path(), file.content(), false));
     writtenTests = new HashMap<>();
     plan.tests().forEach(each -> writtenTests.put(each.name(), result.tests().get(each.test())));
@@ -348,7 +348,6 @@ final class FunctionStore {
         proofs,
         open,
         result.preconditions(),
-        Map.of(),
         roles,
         progress.stages().stream().sorted().toList());
   }

@@ -21,7 +21,6 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param sourceHash of the module when the places in this record were true
  * @param finished whether the search is to get no further pass
- * @param calls always empty
  * @param roles by test; empty until the suite of the module is chosen
  * @param stages those that have ended since the last pass
  */
@@ -37,7 +36,6 @@ public record FunctionState(
     Map<String, Proof> proofs,
     Map<String, Open> open,
     List<RequiredPrecondition> preconditions,
-    Map<String, List<String>> calls,
     Map<String, Role> roles,
     List<Stage> stages) {
   public static final int FORMAT = 1;
