@@ -30,20 +30,19 @@ class LayerTest {
   /** These classes still allow for something that an earlier release stored. Add none. */
   private static final List<String> MAY_NAME_RELEASES =
       List.of(
-          "AddedLater",
-          "AssumptionTemplate",
-          "BuildFlags",
-          "CertificateReader",
-          "CheckpointKey",
-          "InputsFile",
-          "InstalledSuite",
-          "ModuleHeader",
-          "OptionSources",
-          "PreparedEntries",
-          "ResultJson",
-          "SourceAgreement",
-          "StoredTest",
-          "Suite");
+          // These two read the text of Java suites, which may be installed outside any output
+          // folder.
+          "app/jvm/install/InstalledSuite",
+          "jvm/trial/Suite",
+          // With these two, certify still confirms old certificates. Only the source shows which
+          // certificates need them, so a conversion would have to withdraw them all.
+          "app/certify/SourceAgreement",
+          "model/AssumptionTemplate",
+          // The key of an old checkpoint hashes the preprocessed source, so only a run can match
+          // it.
+          "app/project/module/CheckpointKey",
+          // Only its comment is about old files. Some of today's tests have no scenario either.
+          "replay/store/StoredTest");
 
   @TestFactory
   Stream<DynamicTest> theProductKeepsTo() {
@@ -86,10 +85,10 @@ class LayerTest {
     for (Path file : Modules.files("src/main/java")) {
       if (!file.toString().matches(".*org/farkas/(upgrade|benchmarks)/.*")
           && namesARelease.test(Files.readString(file))) {
-        naming.add(file.getFileName().toString().replace(".java", ""));
+        naming.add(file.toString().replaceAll(".*/org/farkas/|\\.java$", ""));
       }
     }
-    assertThat(naming).isSubsetOf(MAY_NAME_RELEASES);
+    assertThat(naming).containsExactlyInAnyOrderElementsOf(MAY_NAME_RELEASES);
   }
 
   /** Two threads that first use such a type and its subtype wait for each other (JLS 12.4.2). */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 final class OptionSources {
   private OptionSources() {}
 
-  /** Refuses the options of earlier releases. The arguments do not include the flags for clang. */
+  /** Refuses removed options. The arguments do not include the flags for clang. */
   static void screen(List<String> arguments) {
     RemovedOptions.refuseIn(arguments);
   }

@@ -42,14 +42,12 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
    * @param mutant the one for which alone it is there
    * @param reasons the targets that no test before it covers; empty if it is there for a pair only,
    *     or kept
-   * @param kept whether it is there because the user had it already
    */
   public record PlannedTest(
       int test,
       String name,
       List<Target> reasons,
       boolean clean,
-      boolean kept,
       String title,
       Optional<Mutant> mutant) {
     public PlannedTest {
@@ -58,12 +56,12 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
 
     /** A test that was generated. */
     public PlannedTest(int test, String name, List<Target> reasons, boolean clean) {
-      this(test, name, reasons, clean, false, "", Optional.empty());
+      this(test, name, reasons, clean, "", Optional.empty());
     }
 
     /** The same with its final name, and with what it is there for. */
     public PlannedTest described(String fullName, String sentence, Optional<Mutant> killed) {
-      return new PlannedTest(test, fullName, reasons, clean, kept, sentence, killed);
+      return new PlannedTest(test, fullName, reasons, clean, sentence, killed);
     }
   }
 
@@ -102,11 +100,11 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
     Set<Target> done = new LinkedHashSet<>();
     List<PlannedTest> tests = new ArrayList<>();
     List<Integer> regular = choice.clean(decisions);
-    tests.addAll(ordered(ledger, regular, "test", true, done, sets.kept()));
+    tests.addAll(ordered(ledger, regular, "test", true, done));
     List<Integer> reads = choice.instrumented(decisions, done);
-    tests.addAll(ordered(ledger, reads, "reads", true, done, sets.kept()));
+    tests.addAll(ordered(ledger, reads, "reads", true, done));
     List<Integer> faulty = choice.unclean(done);
-    tests.addAll(ordered(ledger, faulty, "fault", false, done, Set.of()));
+    tests.addAll(ordered(ledger, faulty, "fault", false, done));
     return new SuitePlan(tests, findingNames(findingKinds), choice.minimal());
   }
 
@@ -134,12 +132,7 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
 
   /** In the order of the source: next comes the test that covers the first target not done. */
   private static List<PlannedTest> ordered(
-      Ledger ledger,
-      List<Integer> chosen,
-      String prefix,
-      boolean clean,
-      Set<Target> done,
-      Set<Integer> kept) {
+      Ledger ledger, List<Integer> chosen, String prefix, boolean clean, Set<Target> done) {
     Set<Integer> rest = new TreeSet<>(chosen);
     Map<Integer, List<Target>> reasons = new LinkedHashMap<>();
     for (Target target : ledger.items()) {
@@ -165,9 +158,7 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
     reasons.forEach(
         (test, targets) -> {
           String name = numbered(prefix, tests.size(), chosen.size());
-          tests.add(
-              new PlannedTest(
-                  test, name, targets, clean, kept.contains(test), "", Optional.empty()));
+          tests.add(new PlannedTest(test, name, targets, clean));
         });
     return tests;
   }

@@ -38,8 +38,7 @@ public record Delivered(
   }
 
   /** A suite for which no test program could be written. */
-  public static Delivered withoutPrograms(
-      SuitePlan plan, DiagnosticException problem) {
+  public static Delivered withoutPrograms(SuitePlan plan, DiagnosticException problem) {
     Map<String, Remark> remarks = new HashMap<>();
     plan.tests().forEach(test -> remarks.put(test.name(), notWritten(problem)));
     plan.findings().forEach(name -> remarks.put(name, notWritten(problem)));

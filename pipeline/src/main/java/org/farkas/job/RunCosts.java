@@ -11,7 +11,6 @@ import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
 import org.farkas.base.FrontEndPass;
 import org.farkas.base.TestFlaw;
-import org.farkas.base.json.AddedLater;
 import org.farkas.base.json.RecordJson;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
 public record RunCosts(
     long compilerMillis,
     long searchMillis,
-    @AddedLater Map<Activity, Long> stageMillis,
-    @AddedLater Map<TestFlaw, Long> flawedTests,
+    Map<Activity, Long> stageMillis,
+    Map<TestFlaw, Long> flawedTests,
     Map<String, Map<FrontEndPass, Integer>> passes) {
   /** The system property that names the file for them. */
   public static final String PROPERTY = "farkas.costs";

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.committed.LastRun;
 import org.farkas.app.committed.RunRecord;
 import org.farkas.base.json.RecordJson;
@@ -33,11 +34,15 @@ final class FolderFormat implements Step {
     }
   }
 
-  /** Whether no step need look at the folder. A fresh clone has no last run, so steps look. */
+  /**
+   * Whether no step need look at the folder. A fresh clone has no last run, and a merge may bring
+   * in old records, so steps look in both cases.
+   */
   static boolean isCurrent(Path out) {
     return Files.exists(out.resolve(RESULTS.file()))
         && Files.exists(out.resolve(COMMITTED.file()))
-        && !new FolderFormat().isNeeded(out);
+        && !new FolderFormat().isNeeded(out)
+        && !new CommittedFolder(out).hasOutdatedResults();
   }
 
   @Override

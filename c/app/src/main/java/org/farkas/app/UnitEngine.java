@@ -11,7 +11,6 @@ import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.request.OracleCheck;
-import org.farkas.job.output.OutputFolder;
 import org.farkas.model.OracleVerdict;
 import org.farkas.report.Report;
 import org.farkas.schedule.Progress;

@@ -129,6 +129,13 @@ class ConversionTest extends ProjectFixture {
     assertThat(text("farkas-out/tests/test_valve.c"))
         .isEqualTo(committed.get("farkas-out/tests/test_valve.c"));
     assertThat(text("farkas-out/scenarios/valve_library.jsonl")).isNotEmpty();
+
+    // A merge brings the old record back into the converted folder.
+    String record = "farkas-out/scenarios/valve.jsonl";
+    assertThat(committed.get(record)).contains("\"proof\"", "\"edition\"");
+    file(record, committed.get(record));
+    upgrade(languages(), Writer.nullWriter()).inPlace(output());
+    assertThat(text(record)).doesNotContain("\"proof\"", "\"edition\"");
   }
 
   @Test

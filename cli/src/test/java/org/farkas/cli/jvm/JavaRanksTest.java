@@ -111,7 +111,7 @@ class JavaRanksTest extends JavaFixture {
     assertThat(said())
         .contains("Basket.java:5: ArithmeticException", "Less likely faults: 4;")
         .doesNotContain("For input string");
-    assertThat(result("Basket").at("/findings/6/message").asText())
-        .endsWith("(needs a stub that misbehaves)");
+    assertThat(result("Basket").at("/findings/6/needs").asText())
+        .isEqualTo("a stub that misbehaves");
   }
 }

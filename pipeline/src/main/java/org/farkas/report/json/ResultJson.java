@@ -46,8 +46,7 @@ public final class ResultJson {
     JsonText.objects(json, "tests", report.tests(), this::test);
     CommonMembers.flag(json, "minimalSuite", report.minimalSuite());
     paths(report.paths());
-    boolean java = report.header().language().equals("java");
-    JsonText.objects(json, "findings", report.findings(), each -> finding(each, java));
+    JsonText.objects(json, "findings", report.findings(), this::finding);
     JsonText.objects(
         json, "requiredPreconditions", report.requiredPreconditions(), this::precondition);
     JsonText.objects(json, "replayMismatches", report.replayMismatches(), this::mismatch);
@@ -338,10 +337,8 @@ public final class ResultJson {
     json.writeNumberField("confirmationMillis", found.confirmationMillis());
   }
 
-  /** Released results of Java have the rank in the message. */
-  private void finding(Report.FindingEntry finding, boolean java) throws IOException {
-    String message = java ? finding.rank().marked(finding.message()) : finding.message();
-    CommonMembers.finding(json, finding.kind(), finding.where(), message, finding.test());
+  private void finding(Report.FindingEntry finding) throws IOException {
+    CommonMembers.finding(json, finding.kind(), finding.where(), finding.message(), finding.test());
     if (finding.rank() != ModuleReport.Rank.FAULT) {
       json.writeNumberField("rank", finding.rank().number());
       json.writeStringField("needs", finding.rank().needs());

@@ -18,7 +18,6 @@ import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.exec.observe.Observation;
-import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Delivered;
 import org.farkas.replay.trial.CppTrial;
 import org.farkas.testcase.InputVector;

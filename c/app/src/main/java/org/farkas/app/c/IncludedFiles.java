@@ -48,10 +48,7 @@ public final class IncludedFiles {
   ResultLanguage.Dependencies of(Path folder) {
     try {
       StoredSuite suite = SuiteStore.read(folder.resolve(InputsFile.PATH));
-      String stored = suite.settings().get(InputsFile.OTHERS_HASH);
-      if (stored == null) {
-        return unknown(NOT_COMPARED + "the results have no hash of them.");
-      }
+      String stored = suite.settings().getOrDefault(InputsFile.OTHERS_HASH, "");
       if (stored.equals(new ContentHash().toString())) {
         return ResultLanguage.Dependencies.NONE;
       }

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.app.GenerateOptions;
-import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.base.ProjectFiles;
 import org.farkas.emit.request.PinnedValues;
 import org.farkas.ir.Global;

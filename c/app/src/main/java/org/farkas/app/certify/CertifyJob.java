@@ -171,16 +171,11 @@ public final class CertifyJob {
     try {
       String text = Files.readString(file, StandardCharsets.UTF_8);
       Certificate certificate = CertificateReader.read(text);
-      Optional<CertificateBasis> basis = CertificateReader.readBasis(text);
-      if (basis.isEmpty()) {
-        refuse(folder, name, "it does not record its source and options; generate it again");
-        return Optional.empty();
-      }
+      CertificateBasis basis = CertificateReader.readBasis(text);
       Optional<String> flag =
           options.trustFlags()
               ? Optional.empty()
-              : HarmlessFlags.firstOther(
-                  basis.get().flags(), Language.of(Path.of(basis.get().file())));
+              : HarmlessFlags.firstOther(basis.flags(), Language.of(Path.of(basis.file())));
       if (flag.isPresent()) {
         refuse(
             folder,
@@ -204,8 +199,7 @@ public final class CertifyJob {
                 .formatted(function, expected.get()));
         return Optional.empty();
       }
-      return Optional.of(
-          new Stored(unit, certificate, basis.get(), CertificateDigest.intact(text)));
+      return Optional.of(new Stored(unit, certificate, basis, CertificateDigest.intact(text)));
 
     } catch (DiagnosticException e) {
       refuse(folder, name, e.diagnostic().message());

@@ -37,7 +37,6 @@ import org.farkas.replay.trial.RefusedCall;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteTrial;
 import org.farkas.replay.trial.VariedTrial;
-import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 

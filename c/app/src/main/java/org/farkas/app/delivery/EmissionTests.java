@@ -1,20 +1,14 @@
 package org.farkas.app.delivery;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.farkas.app.UnitEngine;
 import org.farkas.criteria.SuitePlan;
-import org.farkas.criteria.Target;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.model.Mutant;
-import org.farkas.model.RunFault;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;

@@ -20,7 +20,6 @@ import org.farkas.replay.store.StoredResults;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
-import org.farkas.report.Remark;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.source.SourceModel;
@@ -41,7 +40,7 @@ public final class InputsFile {
   /** The other files of the program, one a line. */
   public static final String OTHERS = "others";
 
-  /** A hash of the texts of these and of the headers; suites of earlier versions have none. */
+  /** A hash of the texts of these and of the headers. */
   public static final String OTHERS_HASH = "othersHash";
 
   /** The types of what the function gets behind its parameters, parted by commas. */
@@ -56,10 +55,7 @@ public final class InputsFile {
   private InputsFile() {}
 
   /** The file for a planned suite. */
-  public static OutputFile of(
-      UnitEngine.Delivery delivery,
-      UnitEngine engine,
-      StoredPaths paths) {
+  public static OutputFile of(UnitEngine.Delivery delivery, UnitEngine engine, StoredPaths paths) {
     GenerateOptions options = delivery.options();
     SourceModel source = engine.source();
     Map<Integer, Candidate> candidates = new HashMap<>();

@@ -92,7 +92,7 @@ public final class PreparedEntries {
     }
     Optional<Preparation> preparation = needed(unit, options);
     if (preparation.isEmpty()) {
-      // Released versions chose automatic entries, which their tests still need.
+      // A stored test needs its automatic entry, even in a run without --samples.
       return stored(unit.name(), options.precondition(), "", PreparedEntry::automatic)
           .or(() -> automatic(unit, options))
           .filter(_ -> counts.asked(unit.name()) <= 1)

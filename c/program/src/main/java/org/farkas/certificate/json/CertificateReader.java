@@ -56,13 +56,12 @@ public final class CertificateReader {
   }
 
   /**
-   * What it rests on; nothing for certificates of early versions, which did not say.
+   * Reads the source and the options that the certificate is about.
    *
    * @throws DiagnosticException category USER, if the text is no certificate
    */
-  public static Optional<CertificateBasis> readBasis(String text) {
-    return read(
-        text, root -> root.has("basis") ? Optional.of(basis(root.get("basis"))) : Optional.empty());
+  public static CertificateBasis readBasis(String text) {
+    return read(text, root -> basis(member(root, "basis")));
   }
 
   private static <T> T read(String text, Function<JsonNode, T> reader) {

@@ -81,8 +81,9 @@ class CertificateJsonTest {
   @Test
   void whatItRestsOnIsReadAsItWasWritten() {
     String text = CertificateJson.write(certificate(), BASIS);
-    assertThat(CertificateReader.readBasis(text)).contains(BASIS);
-    assertThat(CertificateReader.readBasis(text.replace("basis", "oldBasis"))).isEmpty();
+    assertThat(CertificateReader.readBasis(text)).isEqualTo(BASIS);
+    assertThatThrownBy(() -> CertificateReader.readBasis(text.replace("basis", "other")))
+        .hasMessageContainingAll("not a Farkas certificate", "basis");
   }
 
   @Test

@@ -13,9 +13,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Reduces the flags of a real build to those that say what the source means.
  *
- * <p>This step applies to flags that the user gives, and results record its output. It must not
- * apply to recorded flags: release 0.1.0 preprocessed with {@code -O2}, and its certificates hash
- * that text.
+ * <p>This step applies to flags that the user gives, and results record its output. Recorded flags
+ * are used as they are, because a certificate has the hash of the text that they gave.
  */
 @NullMarked
 public final class BuildFlags {

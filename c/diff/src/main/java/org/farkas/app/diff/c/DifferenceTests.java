@@ -172,7 +172,6 @@ final class DifferenceTests {
                             SuiteParts.test(it),
                             List.of(),
                             true,
-                            false,
                             it.title(),
                             Optional.empty()))
                 .toList(),

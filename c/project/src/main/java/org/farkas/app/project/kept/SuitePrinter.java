@@ -73,7 +73,7 @@ record SuitePrinter(ModuleCode code, Optional<SuiteBuild> committed, Budget repa
         (name, run) -> {
           tests.add(
               new SuitePlan.PlannedTest(
-                  runs.size(), name, List.of(), true, true, name, Optional.empty()));
+                  runs.size(), name, List.of(), true, name, Optional.empty()));
           runs.add(run.withNumber(runs.size()));
         });
     return code.engine()

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.project.function.Stage;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
@@ -100,25 +99,6 @@ record FunctionResult(
   boolean isConditional(Target target) {
     return verdicts.get(target) instanceof Verdict.Open open
         && open.kind() == OpenReason.Kind.ASSUMPTION;
-  }
-
-  /**
-   * The same after the check of the certificates that were stored without one.
-   *
-   * @param scope without any credit
-   */
-  FunctionResult checked(ProofAdmission admission, Ledger scope) {
-    if (certificates.stream().allMatch(each -> each.checked().isPresent())) {
-      return this;
-    }
-    Ledger ledger = scope.fresh();
-    addProofsTo(ledger);
-    List<Certificate> admitted =
-        admission.admitted(certificates, ledger, progress.foundWithZ3(), 0);
-    Map<Target, Verdict> now = new HashMap<>(verdicts);
-    now.replaceAll(
-        (target, old) -> old instanceof Verdict.Infeasible ? ledger.verdict(target) : old);
-    return with(admitted, now);
   }
 
   /** The same without the open verdicts that an earlier result does not have. */

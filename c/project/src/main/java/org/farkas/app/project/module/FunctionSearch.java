@@ -206,7 +206,7 @@ final class FunctionSearch implements SearchPasses.Unit {
           if (module.chosen.named().contains(name) && !module.isCallable(name)) {
             module.engine.requireCallable(name);
           }
-          FunctionResult stored = store.restore(time.whole()).checked(steps.admission(), scope);
+          FunctionResult stored = store.restore(time.whole());
           if (module.suite().polishes()) {
             stored = stored.withStages(EnumSet.of(Stage.RESTORE));
           }

@@ -175,8 +175,9 @@ final class FunctionStore {
     scope.targets().forEach(target -> settings.add(module.key(target)));
     // In C++ they follow from the code and the settings, and take long to find.
     if (!module.has(Trait.GENERATED_ENTRIES)) {
-      module.engine.assumptions(function, options.shapes(), options.precondition()).stream()
-          .filter(each -> !each.mayBeOmitted())
+      module
+          .engine
+          .assumptions(function, options.shapes(), options.precondition())
           .forEach(each -> settings.add(each.toString()));
     } else {
       module.engine.source().dataModel().proofObstacle().ifPresent(settings::add);
@@ -271,8 +272,7 @@ final class FunctionStore {
             module,
             /* forReaders= */ false);
     UnitEngine.Delivery delivery =
-        new UnitEngine.Delivery(
-            function, options, result.asStrategyResult(), plan);
+        new UnitEngine.Delivery(function, options, result.asStrategyResult(), plan);
     OutputFile file = InputsFile.of(delivery, module.engine, module.paths);
     module.layout.out().store(new OutputFile(folder + "/" + file.path(), file.content(), false));
     writtenTests = new HashMap<>();

@@ -76,7 +76,7 @@ final class ProofsAgainstTests {
   private List<Contradiction> contradictions(String text, String function, ExistingCoverage tests) {
     Certificate certificate = CertificateReader.read(text);
     Optional<Criterion> criterion =
-        CertificateReader.readBasis(text)
+        Optional.of(CertificateReader.readBasis(text))
             .filter(this::isAboutThisProgram)
             .flatMap(basis -> Criteria.named(basis.criterion()));
     if (criterion.isEmpty()

@@ -118,7 +118,8 @@ record StoredVerdicts(OpenModule module, Ledger scope, Fingerprint fingerprint) 
     try {
       String text = Files.readString(file);
       Certificate certificate = CertificateReader.read(text);
-      return CertificateDigest.intact(text) ? Optional.of(certificate) : Optional.empty();
+      return Optional.of(certificate)
+          .filter(it -> it.checked().isPresent() && CertificateDigest.intact(text));
     } catch (IOException | DiagnosticException _) {
       return Optional.empty(); // its targets are searched again
     }

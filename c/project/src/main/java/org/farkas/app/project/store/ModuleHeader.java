@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
  *     #VALUE_CLASSES}
  */
 @NullMarked
-@JsonIgnoreProperties(ignoreUnknown = true) // a merge may bring in a record of an earlier release
+@JsonIgnoreProperties(ignoreUnknown = true) // a format may gain members
 public record ModuleHeader(
     String root,
     String file,
