@@ -236,8 +236,9 @@ class OtherFilesTest extends CommandLineFixture {
   void mistakesAreNamed() throws IOException {
     assertThat(generateStep("nowhere.c")).isEqualTo(2);
     assertThat(errors.toString()).contains("there is no file", "nowhere.c");
-    assertThat(generateStep("mod.c", "mod.c")).isEqualTo(2);
-    assertThat(errors.toString()).contains("defined in mod.c and in mod.c");
+    Files.copy(folder.resolve("mod.c"), folder.resolve("copy.c"));
+    assertThat(generateStep("mod.c", "copy.c")).isEqualTo(2);
+    assertThat(errors.toString()).contains("defined in mod.c and in copy.c");
   }
 
   @Test

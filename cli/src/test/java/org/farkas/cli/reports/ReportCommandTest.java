@@ -106,6 +106,7 @@ class ReportCommandTest extends CommandLineFixture {
                   "generate",
                   file + "",
                   "--function=" + name,
+                  "--scope=all",
                   "--format=html",
                   "--out=" + results()))
           .as(said())

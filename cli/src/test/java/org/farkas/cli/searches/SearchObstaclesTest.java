@@ -44,7 +44,9 @@ class SearchObstaclesTest extends CommandLineFixture {
           return n;
         }
         """,
-        "--all",
+        "--function=stubbed",
+        "--function=variadic",
+        "--function=invalid",
         "--strategy",
         "explore",
         "--budget",
