@@ -8,7 +8,9 @@ import java.util.Optional;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.committed.StoredOptions;
 import org.farkas.app.config.RunConfiguration;
+import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.SourceSpan;
 import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;
@@ -175,9 +177,31 @@ final class CheckCommand extends Subcommand {
     boolean cached = asked && !new CommittedFolder(out).lacksResults();
     ExitStatus status = ExitStatus.DECIDED;
     for (String each : paths) {
-      status = status.and(checkPath(session, out, each, given));
+      try {
+        status = status.and(checkPath(session, out, each, given));
+      } catch (DiagnosticException e) {
+        throw path.isEmpty() && !given.has(Options.FUNCTION) ? withAdvice(e, each) : e;
+      }
     }
     return cached && status == ExitStatus.DECIDED ? CertifyCommand.ofProject(session, out) : status;
+  }
+
+  /** Says what to do if a stored command names a file or function that is gone. */
+  private static DiagnosticException withAdvice(DiagnosticException failure, String path) {
+    Diagnostic problem = failure.diagnostic();
+    if (!Files.exists(Path.of(path))) {
+      return DiagnosticException.user(
+          problem.code(),
+          problem.message(),
+          "the output folder has tests of it; to drop them, run farkas generate on its folder with"
+              + " --accept");
+    }
+    return problem.code().equals("unknown-function") && problem.where().equals(SourceSpan.UNKNOWN)
+        ? DiagnosticException.user(
+            problem.code(),
+            problem.message(),
+            "an earlier run has named it; run farkas generate with --forget function=NAME")
+        : failure;
   }
 
   /** Checks the suites of one path, but not the cached proofs. */

@@ -40,7 +40,7 @@ class OnePipelineTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void theKeysOfTheProjectDoNotChangeARunOfOneFile() throws IOException {
+  void ofTheKeysOfTheProjectOnlyTheRequirementAppliesToARunOfOneFile() throws IOException {
     Path source = file("a.c", RATIO);
     file(
         "farkas.yaml",
@@ -52,7 +52,7 @@ class OnePipelineTest extends ProjectFixture {
         """);
 
     assertThat(run(source, "--function=ratio")).as(said()).isZero();
-    assertThat(said()).contains("ratio in a.c").doesNotContain("Required");
+    assertThat(said()).contains("ratio in a.c").contains("Required mcdc 1 %");
     assertThat(run(source, "--function=ratio", "--require=mcdc=100")).as(said()).isZero();
   }
 

@@ -63,9 +63,9 @@ final class JavaProject implements Project {
   /** The classes that the filter takes. */
   final List<JavaCode.Entry> chosen;
 
-  /** Whether existing tests have refuted a stored proof. One thread opens the modules. */
   private List<String> failingSuites = List.of();
 
+  /** Whether existing tests have refuted a stored proof. One thread opens the modules. */
   private ExitStatus proofs = ExitStatus.DECIDED;
 
   private final ClassFingerprint fingerprints = new ClassFingerprint();

@@ -157,7 +157,9 @@ public record CommittedFolder(Path out) {
   public Settings settings(Path path, Settings given) {
     RunRecord command = StoredScope.of(command(), path, out);
     boolean keepsFilter =
-        command.hasPath(path, out) && given.entries().stream().noneMatch(RunRecord::isFilter);
+        command.hasPath(path, out)
+            && !given.get(Options.ALL)
+            && given.entries().stream().noneMatch(RunRecord::isFilter);
     return LastRun.read(out)
         .map(it -> it.given().settings(out, RunRecord::steersSearch))
         .orElse(Settings.NONE)

@@ -311,7 +311,7 @@ public record RunRecord(
         setting.option().flag() + (setting.text().equals("true") ? "" : "=" + setting.text()));
   }
 
-  private static List<String> union(List<String> first, List<String> second) {
+  static List<String> union(List<String> first, List<String> second) {
     return Stream.concat(first.stream(), second.stream()).distinct().toList();
   }
 

@@ -2,6 +2,7 @@ package org.farkas.app.committed;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +28,32 @@ final class StoredScope {
 
   /** The stored command that a run of a path continues. */
   static RunRecord of(RunRecord stored, Path path, Path out) {
+    Path real = ProjectFiles.real(path);
     return stored.commands().stream()
-        .filter(it -> ProjectFiles.real(path).startsWith(pathOf(it, out)))
-        .max(Comparator.comparingInt(it -> pathOf(it, out).getNameCount()))
+        .filter(it -> contains(it, real, out))
+        .max(
+            Comparator.comparing((RunRecord it) -> !isDatabase(it))
+                .thenComparingInt(it -> pathOf(it, out).getNameCount()))
         .orElseGet(
             () ->
                 isSourceFile(stored, out) && Files.isRegularFile(path)
                     ? stored.forOtherFile()
-                    : stored);
+                    : withParts(stored, real, out));
+  }
+
+  /** A run of a folder takes over what the commands for its files require, and say of functions. */
+  private static RunRecord withParts(RunRecord stored, Path folder, Path out) {
+    Map<String, List<String>> options = stored.options();
+    Map<String, Map<String, List<String>>> functions = new TreeMap<>(stored.functions());
+    for (RunRecord part : stored.otherFiles()) {
+      if (pathOf(part, out).startsWith(folder)) {
+        Map<String, List<String>> required = new TreeMap<>(part.options());
+        required.keySet().retainAll(List.of(Options.REQUIRE.name()));
+        options = RunRecord.overridden(required, options);
+        part.functions().forEach(functions::putIfAbsent);
+      }
+    }
+    return stored.with(options, functions);
   }
 
   /** The commands that name a function or class, or else the unfiltered ones, or else all. */
@@ -50,50 +69,87 @@ final class StoredScope {
   /** What is stored after a run. */
   static RunRecord after(RunRecord stored, RunRecord run, Path out) {
     RunRecord merged = merged(of(stored, pathOf(run, out), out), run, out);
+    Collection<Path> tested = RecordFile.sources(out).values();
     return merged.withOtherFiles(
         stored.commands().stream()
             .filter(it -> staysBeside(it, merged, out))
             .filter(it -> !it.path().equals(merged.path()))
+            .filter(it -> Files.exists(pathOf(it, out)) || tested.contains(pathOf(it, out)))
             .toList());
   }
 
-  /** A filtered command replaces no other, and is replaced only by one that tests its code. */
+  /**
+   * A command for some functions or one file replaces no other. A filtered command is replaced only
+   * by one that tests its code.
+   */
   private static boolean staysBeside(RunRecord earlier, RunRecord later, Path out) {
     return later.isFiltered()
-        || (earlier.isFiltered() && !pathOf(earlier, out).startsWith(pathOf(later, out)))
-        || (isSourceFile(earlier, out) && isSourceFile(later, out));
+        || isSourceFile(later, out)
+        || (earlier.isFiltered() && !pathOf(earlier, out).startsWith(pathOf(later, out)));
   }
 
   private static RunRecord merged(RunRecord earlier, RunRecord later, Path out) {
     Map<String, Map<String, List<String>>> functions = new TreeMap<>(earlier.functions());
     later.functions().forEach((name, own) -> functions.merge(name, own, RunRecord::overridden));
-    boolean isWithin = pathOf(later, out).startsWith(pathOf(earlier, out));
-    boolean isPart = !later.path().equals(earlier.path()) && !later.path().endsWith(".json");
-    boolean isNarrower = isWithin && (isPart || (later.isFiltered() && !earlier.isFiltered()));
-    if (isNarrower && !earlier.isFiltered()) {
-      return earlier.with(earlier.options(), functions);
+    boolean isWithin = contains(earlier, pathOf(later, out), out);
+    boolean isPart = isWithin && !later.path().equals(earlier.path()) && !isDatabase(later);
+    if (!earlier.isFiltered() && (isPart || (isWithin && later.isFiltered()))) {
+      // A named class is tested whatever the globs say, so a check must include it.
+      Map<String, List<String>> options = new TreeMap<>(earlier.options());
+      options.computeIfPresent(
+          Options.INCLUDE.name(),
+          (_, globs) -> RunRecord.union(globs, values(later, Options.CLASS)));
+      return earlier.with(options, functions);
     }
-    RunRecord kept = isNarrower ? earlier : later.orFlagsOf(earlier);
+    boolean addsNames = isPart && later.isFiltered();
     Map<String, List<String>> options =
-        isNarrower
+        addsNames
             ? new TreeMap<>(earlier.options())
             : RunRecord.overridden(earlier.options(), later.options());
     for (Option<?> choice : CHOICES) {
-      List<String> before = earlier.options().getOrDefault(choice.name(), List.of());
-      List<String> now = later.options().getOrDefault(choice.name(), List.of());
-      if (now.isEmpty() && (isNarrower || choice.equals(Options.INCLUDE))) {
+      List<String> now = values(later, choice);
+      if (now.isEmpty() && (addsNames || choice.equals(Options.INCLUDE))) {
         continue; // later runs apply a stored --include, so this run has used it
       }
-      boolean isAll = now.isEmpty() || (isWithin && before.isEmpty());
-      if (isAll) {
+      List<String> before = values(earlier, choice);
+      if (before.isEmpty()
+          && choice.equals(Options.INCLUDE)
+          && earlier.isFiltered()
+          && !later.isFiltered()) {
+        before = chosenFiles(earlier, out);
+      }
+      if (now.isEmpty() || (isWithin && before.isEmpty())) {
         options.remove(choice.name());
       } else {
-        options.put(
-            choice.name(),
-            isWithin ? Stream.concat(before.stream(), now.stream()).distinct().toList() : now);
+        options.put(choice.name(), isWithin ? RunRecord.union(before, now) : now);
       }
     }
-    return kept.with(options, functions);
+    return (addsNames ? earlier : later.orFlagsOf(earlier)).with(options, functions);
+  }
+
+  /** Values of {@code --include} that take all code which a filtered command has tested. */
+  private static List<String> chosenFiles(RunRecord command, Path out) {
+    Path folder = pathOf(command, out);
+    return RunRecord.union(
+        values(command, Options.CLASS),
+        RecordFile.sources(out).values().stream()
+            .filter(it -> it.startsWith(folder) && !it.equals(folder))
+            .map(it -> folder.relativize(it).toString())
+            .toList());
+  }
+
+  private static List<String> values(RunRecord command, Option<?> option) {
+    return command.options().getOrDefault(option.name(), List.of());
+  }
+
+  /** The files of a compilation database may lie anywhere. */
+  private static boolean contains(RunRecord command, Path path, Path out) {
+    return path.startsWith(pathOf(command, out))
+        || (isDatabase(command) && Files.isRegularFile(path) && !path.toString().endsWith(".json"));
+  }
+
+  private static boolean isDatabase(RunRecord command) {
+    return command.path().endsWith(".json");
   }
 
   private static Path pathOf(RunRecord command, Path out) {
@@ -101,6 +157,6 @@ final class StoredScope {
   }
 
   private static boolean isSourceFile(RunRecord command, Path out) {
-    return Files.isRegularFile(pathOf(command, out)) && !command.path().endsWith(".json");
+    return Files.isRegularFile(pathOf(command, out)) && !isDatabase(command);
   }
 }

@@ -105,16 +105,11 @@ public record RunConfiguration(
   }
 
   /**
-   * For a run of one file's functions or classes, the keys about the whole project do not apply.
+   * For a run of one file's functions, the keys that choose files and share out time do not apply.
    */
   public RunConfiguration ofOneFile() {
     return ignoring(
-        List.of(
-            Options.INCLUDE,
-            Options.EXCLUDE,
-            Options.CALLEES,
-            Options.TOTAL_BUDGET,
-            Options.REQUIRE));
+        List.of(Options.INCLUDE, Options.EXCLUDE, Options.CALLEES, Options.TOTAL_BUDGET));
   }
 
   /** The same as if the top level of the file did not have these options. */

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.board.Boards;
 import org.farkas.app.c.WarmUp;
+import org.farkas.app.committed.RecordFile;
 import org.farkas.app.project.buildsystem.BuildRequest;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.ProjectCode;
@@ -351,9 +352,11 @@ public final class CProject implements Project, AutoCloseable {
   /** Names the suites, moves the results of renamed modules, and undoes unfinished counted runs. */
   private void nameModules() {
     Set<String> names = new HashSet<>();
-    Stream.concat(all.stream(), chosen.stream()).forEach(each -> names.add(each.name()));
+    List<ModuleSource> own =
+        tree.isEmpty() ? chosen.stream().map(this::amongStored).toList() : chosen;
+    Stream.concat(all.stream(), own.stream()).forEach(each -> names.add(each.name()));
     List<ModuleSource> named =
-        new SuiteNames(layout.root(), options.out()).of(chosen, names, user::note);
+        new SuiteNames(layout.root(), options.out()).of(own, names, user::note);
 
     stored =
         new StoredModules(
@@ -365,6 +368,22 @@ public final class CProject implements Project, AutoCloseable {
       named.forEach(each -> UnfinishedRun.undo(layout, each.name()));
     }
     modules = named.stream().map(each -> new CModule(this, each)).toList();
+  }
+
+  /** A run of one file does not see the others, which may have its name. Their records do. */
+  private ModuleSource amongStored(ModuleSource module) {
+    Path file = layout.root().resolve(module.file());
+    Map<String, Path> recorded = RecordFile.sources(options.out());
+    String name =
+        Stream.concat(
+                recorded.keySet().stream().filter(it -> file.equals(recorded.get(it))),
+                Stream.concat(
+                        Stream.of(module.name(), ProjectSources.identifier(module.file())),
+                        Stream.iterate(2, number -> number + 1).map(it -> module.name() + "_" + it))
+                    .filter(it -> !recorded.containsKey(it) || !Files.exists(recorded.get(it))))
+            .findFirst()
+            .orElseThrow();
+    return new ModuleSource(name, module.file(), module.flags());
   }
 
   @Override

@@ -44,10 +44,13 @@ public final class StoredModules {
     moveCaches(names);
     this.all = CommittedModule.in(layout.resolve(""));
     for (CommittedModule each : all) {
-      Path file = Path.of(each.header().file());
-      if (names.containsKey(file)
-          || !isGone(each.header().file())
-          || Files.exists(layout.resolve(each.header().root()).resolve(file))) {
+
+      Path stored = layout.resolve(each.header().root()).resolve(each.header().file());
+      Path file =
+          Files.exists(stored)
+              ? layout.root().relativize(stored.normalize())
+              : Path.of(each.header().file());
+      if (names.containsKey(file) || !isGone(file.toString())) {
         byFile.putIfAbsent(file, each);
       } else {
         orphans.add(each);
@@ -89,13 +92,21 @@ public final class StoredModules {
     return !Files.exists(layout.root().resolve(file));
   }
 
+  /** A run of one file may have had another root, so a record tells best which file is meant. */
   private void moveCaches(Map<Path, String> names) {
+    Map<String, Path> recorded = RecordFile.sources(layout.resolve(""));
     for (Path folder : ResultFolders.in(layout.resolve(ProjectLayout.MODULES))) {
       String name = String.valueOf(folder.getFileName());
       Optional.of(folder)
           .filter(_ -> !names.containsValue(name))
           .flatMap(ModuleState::read)
-          .map(it -> names.get(Path.of(it.report().file())))
+          .map(
+              it ->
+                  Optional.ofNullable(recorded.get(name))
+                      .filter(Files::exists)
+                      .map(layout.root()::relativize)
+                      .orElse(Path.of(it.report().file())))
+          .map(names::get)
           .ifPresent(
               it -> layout.out().rename(ProjectLayout.module(name), ProjectLayout.module(it)));
     }
