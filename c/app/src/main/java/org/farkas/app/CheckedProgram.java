@@ -26,6 +26,9 @@ public interface CheckedProgram extends AutoCloseable {
   /** Whether these entry points are all that call a static helper. */
   BiPredicate<String, Set<String>> allCallers();
 
+  /** Whether code without source may run a function. */
+  boolean mayBeCalledBack(String function);
+
   /** A hash of the files that it includes, and of the program's other files. */
   String othersHash();
 

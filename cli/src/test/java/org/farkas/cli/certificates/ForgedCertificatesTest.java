@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.farkas.cli.Unstrengthened;
 import org.farkas.cli.compatibility.CompatibilityFixture;
 import org.farkas.cli.fixtures.CertifyFixture;
 import org.farkas.model.AssumptionTemplate;
@@ -17,26 +18,34 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The checker of each kind of C and C++ proof rejects a false claim in a certificate with a correct
- * digest. Those for C are stored ones, so no search runs and every gate can afford all cases.
+ * digest.
  */
 @InTier(Tier.FAST)
+@Unstrengthened
 class ForgedCertificatesTest extends CompatibilityFixture {
   @ParameterizedTest
   @CsvSource({
-    "pump_step, exhaustion",
-    "by_intervals, intervals",
-    "by_induction, k-induction",
-    "by_invariants, invariants",
-    "by_refinement, refinement",
-    "thermostat, unrolling"
+    "pump.c, pump_step, mcdc, explore, exhaustion",
+    "proofs.c, by_intervals, branch, intervals, intervals",
+    "proofs.c, by_induction, branch, bounded, k-induction",
+    "proofs.c, by_invariants, branch, invariants, invariants",
+    "proofs.c, by_refinement, branch, refine, refinement",
+    "thermostat.c, thermostat, condition, bounded, unrolling"
   })
-  void aClaimAboutTheOppositeOutcomeIsNotConfirmed(String unit, String kind) throws IOException {
-    Path output = results().resolve(unit);
-    // With its tests, the folder would be converted, and its proofs would be made again.
-    Files.delete(output.resolve("tests/inputs.json"));
-    Path certificate = output.resolve("certificates/" + kind + "-1.json");
-    CertifyFixture.forge(
-        certificate, root -> root.withObject("basis").put("folder", folder.toString()));
+  void aClaimAboutTheOppositeOutcomeIsNotConfirmed(
+      String file, String function, String criterion, String strategy, String kind)
+      throws IOException {
+    Path output = folder.resolve("fresh");
+    farkas(
+        "generate",
+        folder.resolve(file).toString(),
+        "--function=" + function,
+        "--criterion=" + criterion,
+        "--strategy=" + strategy,
+        "--budget=3s",
+        "--out=" + output);
+    Path certificate = functionFolder(output, function).resolve("certificates/" + kind + "-1.json");
+    assertThat(certificate).as(said()).exists();
     assertThat(farkas("certify", output.toString())).as(said()).isZero();
 
     CertifyFixture.forge(certificate, CertifyFixture::turn);
@@ -47,7 +56,6 @@ class ForgedCertificatesTest extends CompatibilityFixture {
         .containsAnyOf("an input that may reach it", "does not exclude it");
   }
 
-  /** The checker cannot read the stored certificates for C++, so this one is generated. */
   @Test
   void aFalseClaimAboutCppIsNotConfirmed() throws IOException {
     Path file =
@@ -62,7 +70,6 @@ class ForgedCertificatesTest extends CompatibilityFixture {
                 "--all",
                 "--out=" + output,
                 "--framework=plain",
-                "--strengthen=off",
                 "--format=none"))
         .as(said())
         .isZero();

@@ -285,11 +285,11 @@ class LegalSurroundingsTest extends CommandLineFixture {
         .contains("accepted as stable-volatile(sent): interrupts are off = masked");
 
     Files.delete(configuration);
-    assertThat(gapsOf("unit.c", SCAN))
-        .containsOnly(
-            entry("failed", "local-effects(scan)"),
-            entry("done", "stable-volatile(sent)"),
-            entry("pure", "infeasible"));
+    // Without the assumptions, their proofs no longer count, and the search finds tests.
+    assertThat(gapsOf("unit.c", SCAN)).containsOnly(entry("pure", "infeasible"));
+    assertThat(said())
+        .contains("test_failed_returns_77", "test_done_returns_77")
+        .doesNotContain("accepted assumptions");
   }
 
   @ParameterizedTest

@@ -27,12 +27,12 @@ class OldCppCompatibilityTest extends CommandLineFixture {
   private static final Pattern TEST = Pattern.compile("(?ms)^(static void test_|TEST\\().*?^}$");
 
   private Path source = Path.of("");
-  private Path out = Path.of("");
+  private Path results = Path.of("");
 
   private void copy(String release, String project, String output) throws IOException {
     StoredFiles.copy(Path.of("src/test/resources/compatibility", release), folder);
     source = folder.resolve(project);
-    out = folder.resolve(output);
+    results = folder.resolve(output);
   }
 
   @ParameterizedTest
@@ -45,7 +45,7 @@ class OldCppCompatibilityTest extends CommandLineFixture {
       String release, String project, String output, String name, int infeasible)
       throws IOException {
     copy(release, project, output);
-    Path suite = out.resolve("tests/" + name);
+    Path suite = results.resolve("tests/" + name);
     List<String> stored = tests(suite);
     int covered = targets().path("covered").asInt();
 
@@ -55,14 +55,14 @@ class OldCppCompatibilityTest extends CommandLineFixture {
     assertThat(tests(suite)).isNotEmpty().isEqualTo(stored);
     assertThat(targets().path("covered").asInt()).isEqualTo(covered);
     assertThat(targets().path("infeasible").asInt()).isEqualTo(infeasible);
-    assertThat(farkas("certify", out.toString())).as(said()).isZero();
+    assertThat(farkas("certify", results.toString())).as(said()).isZero();
     assertThat(said()).contains(infeasible + " of " + infeasible);
   }
 
   @Test
   void newTestsJoinOldOnesWithTheirStubsFakesAndEdits() throws IOException {
     copy("4939df9d-stubs", "cpp", "out");
-    Path suite = out.resolve("tests/test_door.cpp");
+    Path suite = results.resolve("tests/test_door.cpp");
     replace(suite, "lock), 2);", "lock), 2);\n    EXPECT_TRUE(true); // ours");
     List<String> old = tests(suite);
     assertThat(old).hasSize(4);
@@ -87,7 +87,7 @@ class OldCppCompatibilityTest extends CommandLineFixture {
   @Test
   void acceptReplacesAnOldTestThatFailsAndKeepsTheOthers() throws IOException {
     copy("4939df9d-stubs", "cpp", "out");
-    Path suite = out.resolve("tests/test_door.cpp");
+    Path suite = results.resolve("tests/test_door.cpp");
     List<String> others = tests(suite).stream().filter(it -> !it.contains("hour_gt_18")).toList();
     replace(source.resolve("door.cpp"), "return 2", "return 5");
 
@@ -102,18 +102,18 @@ class OldCppCompatibilityTest extends CommandLineFixture {
   void anOldCertificateCountsOnlyAfterItIsProvedAgain() throws IOException {
     copy("c591462f", "invariant", "out/invariant");
 
-    assertThat(farkas("explain", out.toString(), "steps.cpp:10", "--no-certify")).isZero();
+    assertThat(farkas("explain", results.toString(), "steps.cpp:10", "--no-certify")).isZero();
     assertThat(said()).contains("open", "earlier release").doesNotContain("infeasible");
-    assertThat(farkas("certify", out.toString())).as(said()).isZero();
+    assertThat(farkas("certify", results.toString())).as(said()).isZero();
     assertThat(said()).contains("cannot be checked", "0 of 0");
-    assertThat(farkas("report", out.toString(), "--format=junit")).as(said()).isZero();
-    assertThat(out.resolve("report/junit.xml"))
+    assertThat(farkas("report", results.toString(), "--format=junit")).as(said()).isZero();
+    assertThat(results.resolve("report/junit.xml"))
         .content()
         .contains("<failure")
         .doesNotContain("<skipped");
 
     assertThat(run("generate", "--budget=2s")).as(said()).isZero();
-    assertThat(farkas("certify", out.toString())).as(said()).isZero();
+    assertThat(farkas("certify", results.toString())).as(said()).isZero();
     assertThat(said()).contains("1 of 1 certificate confirmed");
   }
 
@@ -131,17 +131,18 @@ class OldCppCompatibilityTest extends CommandLineFixture {
     assertThat(said()).contains("could not be confirmed or found again: `level > 300` true");
     assertThat(targets().path("infeasible").asInt()).isZero();
     assertThat(targets().path("open").asInt()).isOne();
-    assertThat(out.resolve("modules/gauge/plant_Gauge_check/earlier/intervals-1.json")).exists();
+    assertThat(results.resolve("modules/gauge/plant_Gauge_check/earlier/intervals-1.json"))
+        .exists();
   }
 
   private int run(String command, String... options) {
     return farkas(
-        Stream.concat(Stream.of(command, source.toString(), "--out=" + out), Stream.of(options))
+        Stream.concat(Stream.of(command, source.toString(), "--out=" + results), Stream.of(options))
             .toList());
   }
 
   private JsonNode targets() {
-    return RecordJson.tree(out.resolve("project.json")).path("targets");
+    return RecordJson.tree(results.resolve("project.json")).path("targets");
   }
 
   /** The tests of a suite, in the spelling that 4939df9d has for the plans of stubs. */

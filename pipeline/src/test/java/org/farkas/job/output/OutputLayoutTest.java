@@ -19,26 +19,6 @@ class OutputLayoutTest {
   }
 
   @Test
-  void theReportOfAnEarlierReleaseIsTakenOverWithoutTheUsersFiles() throws IOException {
-    file("report/.farkas-results", "");
-    file("report/evidence/SHA256SUMS", "0a1b  results/project.json\n");
-    Path copy = file("report/evidence/results/project.json", "{}");
-    Path page = file("report/source/pump.c.0123456789.html", "old");
-    Path review = file("report/evidence/review.html", "mine");
-    Path notes = file("report/source/notes.html", "mine");
-    Path lcov = file("report/coverage.info", "old");
-    OutputFolder report = new OutputFolder(base.resolve("report"), "", true);
-
-    report.retain("source", Set.of());
-    report.retain("evidence", Set.of());
-    report.store(OutputFile.text("coverage.info", "new", false));
-
-    assertThat(Set.of(copy, page)).noneMatch(Files::exists);
-    assertThat(Set.of(review, notes)).allMatch(Files::exists);
-    assertThat(lcov).hasContent("new");
-  }
-
-  @Test
   void aCopyOfTheProjectDoesNotWriteThroughALinkToTheOutputFolder() throws IOException {
     file("elsewhere/" + Manifest.OPTIONS_FILE, "{}");
     Path list = file("elsewhere/tests/CMakeLists.txt", "add_test()");

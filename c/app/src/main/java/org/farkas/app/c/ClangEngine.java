@@ -298,6 +298,11 @@ public final class ClangEngine implements UnitEngine {
   }
 
   @Override
+  public boolean mayBeCalledBack(String function) {
+    return StaticHelpers.of(program).mayBeCalledBack(function);
+  }
+
+  @Override
   public boolean compares(String function) {
     String body =
         source()

@@ -273,7 +273,7 @@ public final class CertifyJob {
       Path module = certificates.getFirst().folder().getParent();
       moduleVerdicts.stream()
           .filter(each -> each.folder().equals(module))
-          .forEach(each -> each.checkCallers(engine.allCallers()));
+          .forEach(each -> each.checkCallers(engine.allCallers(), engine::mayBeCalledBack));
       for (Stored each : certificates) {
         if (budget.cancelled()) {
           return;

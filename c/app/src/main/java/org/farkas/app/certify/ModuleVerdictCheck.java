@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.certificate.Certificate;
@@ -87,8 +88,17 @@ final class ModuleVerdictCheck {
     return folder;
   }
 
-  /** Accepts the verdicts for which the source has no further caller. */
-  void checkCallers(BiPredicate<String, Set<String>> allCallers) {
+  /**
+   * Accepts the verdicts for which the source has no further caller, or no callback that counts.
+   */
+  void checkCallers(
+      BiPredicate<String, Set<String>> allCallers, Predicate<String> mayBeCalledBack) {
+    pending
+        .entrySet()
+        .removeIf(
+            each ->
+                each.getKey().function().filter(mayBeCalledBack.negate()).isPresent()
+                    && isLimitedTo(each.getKey(), each.getValue()));
     pending
         .entrySet()
         .removeIf(each -> allCallers.test(each.getKey().function().orElse(""), each.getValue()));
