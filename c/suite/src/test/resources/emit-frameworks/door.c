@@ -27,5 +27,6 @@ int door_open(struct door *d, int key)
     d->uses += 2;
     d->angle = 0.5;
     d->label[0] = 'o';
+    d->next = d;
     return key * 2;
 }

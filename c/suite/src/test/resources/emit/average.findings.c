@@ -1,5 +1,5 @@
 /*
- * Findings in average() in unit.c, written by Farkas.
+ * Findings in unit.c, written by Farkas.
  *
  * Each test below triggers the fault named in its comment. Undefined behaviour may
  * go unnoticed: compile with -fsanitize=address,undefined to detect it.
@@ -58,25 +58,19 @@ static void farkas_reset(void)
 {
 }
 
-/*
- * vector 2
- *   made by a trial
- * Finding: what goes wrong
- * The call ends with signal 6.
- */
-static void findings_average_2(void)
+/* made by a trial */
+/* Finding: what goes wrong */
+/* The call ends with signal 6. */
+static void vector_2(void)
 {
     int result = average(NULL, 7);
     (void)result;
 }
 
-/*
- * vector 3
- *   made by a trial
- * Finding: what goes wrong
- * The call ends with signal 8.
- */
-static void findings_average_3(void)
+/* made by a trial */
+/* Finding: what goes wrong */
+/* The call ends with signal 8. */
+static void vector_3(void)
 {
     int values = 0;
 
@@ -85,8 +79,8 @@ static void findings_average_3(void)
 }
 
 static const struct farkas_finding farkas_findings[] = {
-    {"vector 2", findings_average_2},
-    {"vector 3", findings_average_3},
+    {"vector 2", vector_2},
+    {"vector 3", vector_3},
 };
 
 /* Time limit for one run, in seconds. */

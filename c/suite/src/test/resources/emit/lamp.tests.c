@@ -1,5 +1,5 @@
 /*
- * Tests of lamp_toggle() in unit.c, written by Farkas.
+ * Tests of unit.c, written by Farkas.
  *
  * The expected values record what the code did when this file was generated.
  * A failing test means that the behaviour has changed, not that it is wrong.
@@ -27,137 +27,70 @@
 /* The source under test. */
 #include "unit.c"
 
-#if !defined(FARKAS_ONE_PROCESS) && !defined(FARKAS_FREESTANDING) \
-    && (defined(__unix__) || defined(__APPLE__))
-#define FARKAS_PROCESSES 1
-#else
-#define FARKAS_PROCESSES 0
-#endif
-
-/* Library functions are declared here, since headers might clash with names of the source. */
-#if FARKAS_PROCESSES
-extern int (dprintf)(int file, const char *format, ...);
-extern int (fork)(void);
-extern int (waitpid)(int process, int *status, int options);
-extern unsigned int (alarm)(unsigned int seconds);
-extern int (dup)(int file);
-extern int (dup2)(int file, int other);
-extern void (exit)(int status);
-extern void *(mmap)(
-    void *address, __SIZE_TYPE__ size, int protection, int flags, int file, long offset);
-static int farkas_output = 1; /* where the results go */
-#define farkas_print(...) dprintf(farkas_output, __VA_ARGS__)
-#elif !defined(FARKAS_FREESTANDING)
-extern int (printf)(const char *format, ...);
-#define farkas_print(...) printf(__VA_ARGS__)
-#endif
-
-#ifndef NULL
-#define NULL ((void *)0)
-#endif
-
-/* How a test's call is expected to end, with its exit status or its signal. */
-enum farkas_ending { FARKAS_RETURNS, FARKAS_EXITS, FARKAS_IS_KILLED };
-
-/* The code of a test that returns, but needs variables that no earlier test has changed. */
-enum { FARKAS_FRESH = 1 };
-
-struct farkas_test {
-    const char *title;
-    void (*run)(void);
-    enum farkas_ending ending;
-    int code;
-};
-
-#ifndef FARKAS_FREESTANDING
-#define FARKAS_TEXT(text) text
-#define FARKAS_ROW(title, test, ending, code) {title, test, ending, code}
-#endif
-
-#ifdef FARKAS_FREESTANDING
-#include "farkas_board.h"
-#else
-static int farkas_differences; /* in the running test */
-static int farkas_index = -1;  /* index of the array element being compared, if in a loop */
-static int farkas_line;        /* line of the current expectation */
-
-/* Reports a difference. */
-#define farkas_differs(what, ...) \
-    (farkas_difference(what), farkas_print(__VA_ARGS__), farkas_print("\n"))
-
-static __attribute__((unused)) void farkas_difference(const char *what)
-{
-    farkas_differences++;
-    farkas_print("# line %d: %s", farkas_line, what);
-    if (farkas_index >= 0) {
-        farkas_print(" at index %d", farkas_index);
-    }
-}
-#endif
+#include "farkas_test.h"
 
 #if !defined(true) && (!defined(__STDC_VERSION__) || __STDC_VERSION__ < 202311L)
 #define true 1
 #define false 0
 #endif
 
-/* Copies an object into a variable of the same type, or fills the variable with zeros. */
-#define farkas_set(variable, value) \
-    __builtin_memcpy((void *)&(variable), (const void *)&(value), sizeof(variable))
-#define farkas_clear(variable) __builtin_memset((void *)&(variable), 0, sizeof(variable))
+/* Like farkas_changed(), for a bit-field. */
+#define farkas_changed_bits(object, member) \
+    __extension__({ \
+        __typeof__(object) farkas_others; \
+\
+        __builtin_memset((void *)&farkas_others, 0xff, sizeof farkas_others); \
+        farkas_others.member = 0; \
+        farkas_accept_bits(&(object), (const unsigned char *)&farkas_others, sizeof farkas_others); \
+        (long long)(object).member; \
+    })
 
-#define expect_int(actual, expected) \
-    (farkas_line = __LINE__, \
-     farkas_expect_int(FARKAS_TEXT(#actual), (long long)(actual), \
-                       FARKAS_TEXT(#expected), (long long)(expected)))
-
-static void farkas_expect_int(
-    const char *what, long long actual, const char *name, long long expected)
+static void farkas_accept_bits(const volatile void *part, const unsigned char *others, unsigned long size)
 {
-    if (actual != expected) {
-        farkas_differs(what, ": expected %s (%lld), got %lld", name, expected, actual);
+    struct farkas_watched *watched;
+    unsigned long i;
+
+    for (watched = farkas_watch_list; watched; watched = watched->next) {
+        __UINTPTR_TYPE__ at = (__UINTPTR_TYPE__)part - (__UINTPTR_TYPE__)watched->bytes;
+
+        for (i = 0; at < watched->size && i < size; i++, at++) {
+            watched->before[at] ^= (unsigned char)((watched->before[at] ^ watched->bytes[at]) & ~others[i]);
+        }
     }
 }
+
+/* Padding of the watched types; see farkas_watch_padded(). */
+static const unsigned padding_of_lamp[] = {4, 1, 1, 0, 0};
 
 /* Resets the state of the previous test. Each test sets the file-scope variables itself. */
 static void farkas_reset(void)
 {
     farkas_differences = 0;
     farkas_index = -1;
+    farkas_watch_list = 0;
 }
 
-/*
- * vector 1
- *   made by a trial
- */
-static void test_lamp_toggle_1(void)
+/* made by a trial */
+static void test_vector_1(void)
 {
     farkas_clear(lamps);
     port = 0;
     ticks = 0xffffffffu;
     locked = false;
+    farkas_watch_padded(lamps, padding_of_lamp);
+    farkas_watch(port);
+    farkas_watch(ticks);
+    farkas_watch(locked);
 
     int result = lamp_toggle(3, false);
 
     expect_int(result, -1);
-    expect_int(lamps[0].on, 0);
-    expect_int(lamps[0].dim, 0);
-    expect_int(lamps[0].hours, 0);
-    expect_int(lamps[1].on, 0);
-    expect_int(lamps[1].dim, 0);
-    expect_int(lamps[1].hours, 0);
-    expect_int(lamps[2].on, 0);
-    expect_int(lamps[2].dim, 0);
-    expect_int(lamps[2].hours, 0);
-    expect_int(port, 0);
-    expect_int(ticks, 0);
-    expect_int(locked, false);
+    expect_int(farkas_changed(ticks), 0);
+    expect_rest_unchanged();
 }
 
-/*
- * vector 2
- *   made by a trial
- */
-static void test_lamp_toggle_2(void)
+/* made by a trial */
+static void test_vector_2(void)
 {
     farkas_clear(lamps);
     lamps[1].on = 1;
@@ -166,177 +99,29 @@ static void test_lamp_toggle_2(void)
     port = 128;
     ticks = 0;
     locked = true;
+    farkas_watch_padded(lamps, padding_of_lamp);
+    farkas_watch(port);
+    farkas_watch(ticks);
+    farkas_watch(locked);
 
     int result = lamp_toggle(1, true);
 
     expect_int(result, 1);
-    expect_int(lamps[0].on, 0);
-    expect_int(lamps[0].dim, 0);
-    expect_int(lamps[0].hours, 0);
-    expect_int(lamps[1].on, 0);
-    expect_int(lamps[1].dim, -3);
-    expect_int(lamps[1].hours, 12345);
-    expect_int(lamps[2].on, 0);
-    expect_int(lamps[2].dim, 0);
-    expect_int(lamps[2].hours, 0);
-    expect_int(port, 130);
-    expect_int(ticks, 1);
-    expect_int(locked, true);
+    expect_int(farkas_changed_bits(lamps[1], on), 0);
+    expect_int(farkas_changed_bits(lamps[1], dim), -3);
+    expect_int(farkas_changed(port), 130);
+    expect_int(farkas_changed(ticks), 1);
+    expect_rest_unchanged();
 }
 
+#define FARKAS_TEST_THAT(test, end, code) FARKAS_ROW(#test, test, end, code)
+#define FARKAS_TEST(test) FARKAS_ROW(#test, test, FARKAS_RETURNS, 0)
 static const struct farkas_test farkas_tests[] = {
-    FARKAS_ROW("vector 1", test_lamp_toggle_1, FARKAS_RETURNS, 0),
-    FARKAS_ROW("vector 2", test_lamp_toggle_2, FARKAS_RETURNS, FARKAS_FRESH),
+    FARKAS_TEST(test_vector_1),
+    FARKAS_TEST_THAT(test_vector_2, FARKAS_RETURNS, FARKAS_FRESH),
 };
 
-#ifdef FARKAS_FREESTANDING
 int main(int argc, char **argv)
 {
     return farkas_main(farkas_tests, sizeof farkas_tests / sizeof farkas_tests[0], argc, argv);
 }
-#else
-/* Time limit for one test, in seconds. */
-#ifndef FARKAS_SECONDS
-#define FARKAS_SECONDS 60
-#endif
-
-/* The number of the only test to run, for targets without a command line; 0 for all. */
-#ifndef FARKAS_ONLY
-#define FARKAS_ONLY 0
-#endif
-
-#if FARKAS_PROCESSES
-/* The progress of the child process, in shared memory. The exit status is not enough,
- * because the source under test may exit with any status. */
-#if !defined(__linux__)
-#define FARKAS_SHARED 0x1001 /* MAP_SHARED | MAP_ANONYMOUS */
-#elif (defined(__mips__) || defined(__xtensa__)) && !defined(__i386__) && !defined(__x86_64__)
-#define FARKAS_SHARED 0x801
-#else
-#define FARKAS_SHARED 0x21
-#endif
-
-enum { FARKAS_RUNNING, FARKAS_ALL_EQUAL, FARKAS_DIFFERENT };
-
-static volatile int *farkas_progress;
-
-static int farkas_share_progress(void)
-{
-    if (farkas_progress == NULL) {
-        void *page = mmap(NULL, sizeof(int), 3 /* read and write */, FARKAS_SHARED, -1, 0);
-
-        if (page == (void *)-1) {
-            return 0;
-        }
-        farkas_progress = (volatile int *)page;
-    }
-    *farkas_progress = FARKAS_RUNNING;
-    return 1;
-}
-
-/* Runs one test in a child process. Returns whether it passed. */
-static int farkas_run(const struct farkas_test *test)
-{
-    int status = 0;
-    int child = farkas_share_progress() ? fork() : -1;
-    int signal;
-    int ended;
-
-    if (child == 0) {
-        dup2(2, 1); /* keep the output of the source apart from the results */
-        alarm(FARKAS_SECONDS);
-        farkas_reset();
-        test->run();
-        *farkas_progress = farkas_differences == 0 ? FARKAS_ALL_EQUAL : FARKAS_DIFFERENT;
-        exit(0);
-    }
-    if (child < 0 || waitpid(child, &status, 0) != child) {
-        farkas_print("# could not start a process for this test\n");
-        return 0;
-    }
-    signal = status & 0x7f;
-    status = status >> 8 & 0xff;
-    ended = *farkas_progress != FARKAS_RUNNING;
-    if (test->ending == FARKAS_IS_KILLED && signal == test->code && !ended) {
-        return 1;
-    }
-    if (signal != 0) {
-        farkas_print("# killed by signal %d%s\n", signal, signal == 14 ? ": timed out" : "");
-        return 0;
-    }
-    if (test->ending == FARKAS_EXITS && status == test->code && !ended) {
-        return 1;
-    }
-    if (!ended || status != 0) {
-        farkas_print("# exited with status %d\n", status);
-        return 0;
-    }
-    if (test->ending != FARKAS_RETURNS) {
-        farkas_print("# returned unexpectedly\n");
-        return 0;
-    }
-    return *farkas_progress == FARKAS_ALL_EQUAL;
-}
-#endif
-
-/* Runs one test in this process. Returns whether it passed. */
-static int farkas_run_here(const struct farkas_test *test)
-{
-    farkas_reset();
-    test->run();
-#ifdef FARKAS_SOURCE_PRINTS
-    farkas_print("\n"); /* the source may have left its last line open */
-#endif
-    return farkas_differences == 0 && test->ending == FARKAS_RETURNS;
-}
-
-int main(int argc, char **argv)
-{
-    int count = (int)(sizeof farkas_tests / sizeof farkas_tests[0]);
-    int only = FARKAS_ONLY;
-    int failed = 0;
-    int skipped = 0;
-    int i;
-
-#if FARKAS_PROCESSES
-    farkas_output = dup(1);
-#endif
-    if (argc > 1) {
-        const char *digit;
-
-        only = 0;
-        for (digit = argv[1]; *digit >= '0' && *digit <= '9' && only <= count; digit++) {
-            only = only * 10 + (*digit - '0');
-        }
-    }
-    if (argc > 1 || only != 0) {
-        if (only < 1 || only > count) {
-            farkas_print("usage: %s [number of a test, 1 to %d]\n", argc > 0 ? argv[0] : "", count);
-            return 2;
-        }
-    } else {
-        farkas_print("1..%d\n", count);
-    }
-    for (i = only > 0 ? only - 1 : 0; i < (only > 0 ? only : count); i++) {
-        const struct farkas_test *test = &farkas_tests[i];
-        int passed;
-
-#if FARKAS_PROCESSES
-        passed = only > 0 ? farkas_run_here(test) : farkas_run(test);
-#else
-        if (only == 0 && (test->ending != FARKAS_RETURNS || test->code == FARKAS_FRESH)) {
-            farkas_print("ok %d - %s # SKIP it needs its own process\n", i + 1, test->title);
-            skipped++;
-            continue;
-        }
-        passed = farkas_run_here(test);
-#endif
-        farkas_print("%s %d - %s\n", passed ? "ok" : "not ok", i + 1, test->title);
-        failed += !passed;
-    }
-    if (skipped > 0) {
-        farkas_print("# skipped %d of %d tests; run each by its number\n", skipped, count);
-    }
-    return failed > 0;
-}
-#endif

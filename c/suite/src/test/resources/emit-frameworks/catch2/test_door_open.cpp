@@ -1,4 +1,4 @@
-/* Tests of door_open(). For build instructions, see test_door_open_cases.c. */
+/* Tests of door_open. For build instructions, see test_door_open_cases.c. */
 #if __has_include(<catch2/catch_test_macros.hpp>)
 #include <catch2/catch_test_macros.hpp>
 #elif __has_include(<catch2/catch.hpp>)
@@ -20,10 +20,10 @@ extern "C" {
 void test_door_open_set_up(void);
 void test_door_open_tear_down(void);
 void test_door_open_report(const char *file, int line, const char *message);
-void test_door_open_1(void);
-void test_door_open_2(void);
-void test_door_open_3(void);
-void test_door_open_4(void);
+void test_vector_1(void);
+void test_vector_2(void);
+void test_vector_3(void);
+void test_vector_4(void);
 }
 
 static std::string farkas_differences; /* in the running test */
@@ -166,18 +166,18 @@ static std::string farkas_differences_in(void (*)(), farkas_ending, int)
 }
 #endif
 
-TEST_CASE("test_door_open_1") {
-    CHECK(farkas_differences_in(test_door_open_1) == "");
+TEST_CASE("test_vector_1") {
+    CHECK(farkas_differences_in(test_vector_1) == "");
 }
 
-TEST_CASE("test_door_open_2") {
-    CHECK(farkas_differences_in(test_door_open_2) == "");
+TEST_CASE("test_vector_2") {
+    CHECK(farkas_differences_in(test_vector_2) == "");
 }
 
-TEST_CASE("test_door_open_3", FARKAS_PROCESSES ? "" : "[.]") {
-    CHECK(farkas_differences_in(test_door_open_3, FARKAS_EXITS, 3) == "");
+TEST_CASE("test_vector_3", FARKAS_PROCESSES ? "" : "[.]") {
+    CHECK(farkas_differences_in(test_vector_3, FARKAS_EXITS, 3) == "");
 }
 
-TEST_CASE("test_door_open_4", FARKAS_PROCESSES ? "" : "[.]") {
-    CHECK(farkas_differences_in(test_door_open_4, FARKAS_IS_KILLED, 6) == "");
+TEST_CASE("test_vector_4", FARKAS_PROCESSES ? "" : "[.]") {
+    CHECK(farkas_differences_in(test_vector_4, FARKAS_IS_KILLED, 6) == "");
 }

@@ -1,4 +1,4 @@
-/* Tests of door_open(). For build instructions, see test_door_open_cases.c. */
+/* Tests of door_open. For build instructions, see test_door_open_cases.c. */
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -138,23 +138,23 @@ static void farkas_expect_end(void (*test)(), farkas_ending ending, int code)
 #endif
 
 /* vector 1 */
-TEST_C_WRAPPER(door_open, test_1)
+TEST_C_WRAPPER(door_open, vector_1)
 
 /* vector 2 */
-TEST_C_WRAPPER(door_open, test_2)
+TEST_C_WRAPPER(door_open, vector_2)
 
 /* vector 3 */
-extern "C" void test_door_open_3(void);
-farkas_test(door_open, test_3)
+extern "C" void test_vector_3(void);
+farkas_test(door_open, vector_3)
 {
-    farkas_expect_end(test_door_open_3, FARKAS_EXITS, 3);
+    farkas_expect_end(test_vector_3, FARKAS_EXITS, 3);
 }
 
 /* vector 4 */
-extern "C" void test_door_open_4(void);
-farkas_test(door_open, test_4)
+extern "C" void test_vector_4(void);
+farkas_test(door_open, vector_4)
 {
-    farkas_expect_end(test_door_open_4, FARKAS_IS_KILLED, 6);
+    farkas_expect_end(test_vector_4, FARKAS_IS_KILLED, 6);
 }
 
 int main(int argc, char **argv)

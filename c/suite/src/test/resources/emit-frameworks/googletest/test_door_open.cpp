@@ -1,4 +1,4 @@
-/* Tests of door_open(). For build instructions, see test_door_open_cases.c. */
+/* Tests of door_open. For build instructions, see test_door_open_cases.c. */
 #include <gtest/gtest.h>
 
 #include <cstdio>
@@ -8,10 +8,10 @@ extern "C" {
 void test_door_open_set_up(void);
 void test_door_open_tear_down(void);
 void test_door_open_report(const char *file, int line, const char *message);
-void test_door_open_1(void);
-void test_door_open_2(void);
-void test_door_open_3(void);
-void test_door_open_4(void);
+void test_vector_1(void);
+void test_vector_2(void);
+void test_vector_3(void);
+void test_vector_4(void);
 }
 
 /* Whether the test runs in a child process, and its result there. */
@@ -87,28 +87,28 @@ static __attribute__((unused)) void farkas_ending(void (*test)(void), int code)
 #define farkas_expect_signal(test, signal) GTEST_SKIP() << "needs its own process"
 #endif
 
-TEST_F(door_openTest, test_1)
+TEST_F(door_openTest, vector_1)
 {
     SCOPED_TRACE("vector 1");
-    test_door_open_1();
+    test_vector_1();
 }
 
-TEST_F(door_openTest, test_2)
+TEST_F(door_openTest, vector_2)
 {
     SCOPED_TRACE("vector 2");
-    test_door_open_2();
+    test_vector_2();
 }
 
-TEST_F(door_openTest, test_3)
+TEST_F(door_openTest, vector_3)
 {
     SCOPED_TRACE("vector 3");
-    farkas_expect_exit(test_door_open_3, 3);
+    farkas_expect_exit(test_vector_3, 3);
 }
 
-TEST_F(door_openTest, test_4)
+TEST_F(door_openTest, vector_4)
 {
     SCOPED_TRACE("vector 4");
-    farkas_expect_signal(test_door_open_4, 6);
+    farkas_expect_signal(test_vector_4, 6);
 }
 
 int main(int argc, char **argv)

@@ -1,5 +1,5 @@
 /*
- * Tests of door_open() in unit.c, written by Farkas.
+ * Tests of unit.c, written by Farkas.
  *
  * The expected values record what the code did when this file was generated.
  * A failing test means that the behaviour has changed, not that it is wrong.
@@ -77,6 +77,113 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
     } while (0)
 
 #define farkas_fail(message) UNITY_TEST_FAIL(farkas_line, message)
+
+/*
+ * farkas_watch() copies an object before the call. expect_rest_unchanged() compares all watched
+ * objects with their copies, except the parts named by farkas_changed() or farkas_ignore().
+ * Padding is given as the size of an element, then offset and length of each gap, then two zeros.
+ */
+#define farkas_watch(object) farkas_watch_padded(object, (const unsigned *)0)
+#define farkas_watch_bytes(object, name, padding) \
+    farkas_add_watch(FARKAS_TEXT(name), &(object), sizeof(object), padding, \
+                     __builtin_alloca(sizeof(struct farkas_watched) + 2 * sizeof(object)))
+#if defined(FARKAS_FREESTANDING) && __GNUC__ >= 11
+/* The board may pad a type differently, so its compiler is asked. */
+#define farkas_watch_padded(object, padding) \
+    do { \
+        struct { __typeof__(object) all; } farkas_mask; \
+\
+        (void)(padding); \
+        farkas_watch_bytes(object, #object, (const unsigned *)0); \
+        __builtin_memset((void *)&farkas_mask, 0xff, sizeof farkas_mask); \
+        __builtin_clear_padding(&farkas_mask); \
+        farkas_ignore_zeros((const unsigned char *)&farkas_mask); \
+    } while (0)
+#elif defined(FARKAS_IN_FLASH) /* an AVR pads nothing */
+#define farkas_watch_padded(object, padding) \
+    ((void)(padding), farkas_watch_bytes(object, #object, (const unsigned *)0))
+#else
+#define farkas_watch_padded(object, padding) farkas_watch_bytes(object, #object, padding)
+#endif
+#define farkas_ignore(part) farkas_ignore_bytes(&(part), sizeof(part))
+#define farkas_changed(part) (farkas_ignore(part), (part))
+#define farkas_changed_bytes(array) (*(farkas_ignore(array), &(array)))
+#define expect_rest_unchanged() (farkas_line = __LINE__, farkas_expect_rest_unchanged())
+
+struct farkas_watched {
+    struct farkas_watched *next;
+    const char *name;
+    const volatile unsigned char *bytes;
+    unsigned char *before;
+    unsigned char *ignored;
+    unsigned long size;
+};
+
+static struct farkas_watched *farkas_watch_list;
+
+static __attribute__((unused)) void farkas_add_watch(
+    const char *name, const volatile void *object, unsigned long size, const unsigned *padding,
+    void *memory)
+{
+    struct farkas_watched *watched = memory;
+    const unsigned *gap;
+    unsigned long i;
+
+    watched->next = farkas_watch_list;
+    watched->name = name;
+    watched->bytes = object;
+    watched->before = (unsigned char *)(watched + 1);
+    watched->ignored = watched->before + size;
+    watched->size = size;
+    for (i = 0; i < size; i++) {
+        watched->before[i] = watched->bytes[i];
+        watched->ignored[i] = 0;
+        for (gap = padding ? padding + 1 : padding; gap && gap[1] != 0; gap += 2) {
+            watched->ignored[i] |= i % padding[0] - gap[0] < gap[1];
+        }
+    }
+    farkas_watch_list = watched;
+}
+
+#ifdef FARKAS_FREESTANDING
+static void farkas_ignore_zeros(const unsigned char *mask)
+{
+    unsigned long i;
+
+    for (i = 0; i < farkas_watch_list->size; i++) {
+        farkas_watch_list->ignored[i] = mask[i] == 0;
+    }
+}
+#endif
+
+static __attribute__((unused)) void farkas_ignore_bytes(const volatile void *part, unsigned long size)
+{
+    struct farkas_watched *watched;
+    unsigned long i;
+
+    for (watched = farkas_watch_list; watched; watched = watched->next) {
+        __UINTPTR_TYPE__ offset = (__UINTPTR_TYPE__)part - (__UINTPTR_TYPE__)watched->bytes;
+
+        for (i = 0; offset < watched->size && i < size; i++) {
+            watched->ignored[offset + i] = 1;
+        }
+    }
+}
+
+static __attribute__((unused)) void farkas_expect_rest_unchanged(void)
+{
+    struct farkas_watched *watched = farkas_watch_list;
+    unsigned long i;
+
+    for (farkas_watch_list = 0; watched; watched = watched->next) {
+        for (i = 0; i < watched->size; i++) {
+            if (!watched->ignored[i] && watched->bytes[i] != watched->before[i]) {
+                farkas_differs(watched->name, ": byte %lu has changed", i);
+                break;
+            }
+        }
+    }
+}
 
 #ifndef FARKAS_FREESTANDING
 /* Bytes as a string literal, from shortly before a position. A negative size means a string. */
@@ -192,58 +299,53 @@ static void farkas_expect_chars(const char *what, const void *array, unsigned lo
     }
 }
 
+/* Padding of the watched types; see farkas_watch_padded(). */
+static const unsigned padding_of_door[] = {40, 4, 4, 0, 0};
+
 /* Resets the state of the previous test. Each test sets the file-scope variables itself. */
 static void farkas_reset(void)
 {
     farkas_index = -1;
+    farkas_watch_list = 0;
 }
 
-/*
- * vector 1
- *   made by a trial
- */
-void test_door_open_1(void)
+/* made by a trial */
+void test_vector_1(void)
 {
     tries = 0;
+    farkas_watch(tries);
 
     int result = door_open(NULL, -5);
 
     expect_int(result, -1);
-    expect_int(tries, 1);
+    expect_int(farkas_changed(tries), 1);
+    expect_rest_unchanged();
 }
 
-/*
- * vector 2
- *   made by a trial
- */
-void test_door_open_2(void)
+/* made by a trial */
+void test_vector_2(void)
 {
     struct door d[2] = {0};
 
     tries = 0;
+    farkas_watch(tries);
+    farkas_watch_padded(d, padding_of_door);
 
     int result = door_open(d, 21);
 
     expect_int(result, 42);
-    expect_int(tries, 1);
-    expect_int(d[0].open, 1);
-    expect_unsigned(d[0].uses, 2);
-    expect_double(d[0].angle, 0.5);
-    expect_chars(d[0].label, "o");
-    expect_pointer(d[0].next, NULL);
-    expect_int(d[1].open, 0);
-    expect_unsigned(d[1].uses, 0);
-    expect_double(d[1].angle, 0.0);
-    expect_chars(d[1].label, "");
-    expect_pointer(d[1].next, NULL);
+    expect_int(farkas_changed(tries), 1);
+    expect_int(farkas_changed(d[0].open), 1);
+    expect_unsigned(farkas_changed(d[0].uses), 2);
+    expect_double(farkas_changed(d[0].angle), 0.5);
+    expect_chars(farkas_changed_bytes(d[0].label), "o");
+    expect_pointer(farkas_changed(d[0].next), d);
+    expect_rest_unchanged();
 }
 
-/*
- * vector 3
- *   made by a trial
- * The call exits with status 3.
- */
-static void test_door_open_3_call(void)
+/* made by a trial */
+/* The call exits with status 3. */
+static void test_vector_3_call(void)
 {
     tries = 0;
 
@@ -251,12 +353,9 @@ static void test_door_open_3_call(void)
     (void)result;
 }
 
-/*
- * vector 4
- *   made by a trial
- * The call ends with signal 6.
- */
-static void test_door_open_4_call(void)
+/* made by a trial */
+/* The call ends with signal 6. */
+static void test_vector_4_call(void)
 {
     tries = 0;
 
@@ -415,12 +514,12 @@ static void farkas_expect_end(
     } while (0)
 #endif
 
-void test_door_open_3(void)
+void test_vector_3(void)
 {
-    farkas_expect_end(test_door_open_3_call, FARKAS_EXITS, 3, __LINE__);
+    farkas_expect_end(test_vector_3_call, FARKAS_EXITS, 3, __LINE__);
 }
 
-void test_door_open_4(void)
+void test_vector_4(void)
 {
-    farkas_expect_end(test_door_open_4_call, FARKAS_IS_KILLED, 6, __LINE__);
+    farkas_expect_end(test_vector_4_call, FARKAS_IS_KILLED, 6, __LINE__);
 }

@@ -119,7 +119,6 @@ public record LinkedSuite(
             List.of(),
             List.of(),
             Long.BYTES),
-        "",
         unit,
         List.of(),
         "",

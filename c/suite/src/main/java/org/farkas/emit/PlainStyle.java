@@ -37,20 +37,16 @@ public sealed class PlainStyle implements SuiteStyle permits SharedRuntimeStyle 
 
   @Override
   public String beforeExpectations(SuiteTests suite) {
-    String board =
-        suite.request().ofModule()
-            ? BoardRuntime.text()
-            : "#include \"" + BoardRuntime.HEADER + "\"\n";
-    return ProgramUsage.facts(suite) + suite.processes(ProgramUsage.LIBRARY) + runtime(board);
+    return ProgramUsage.facts(suite) + suite.processes(ProgramUsage.LIBRARY) + runtime();
   }
 
-  /** What the expectations need, with this text for the run-time of boards. */
-  static String runtime(String board) {
+  /** What the expectations need, on the host and on boards. */
+  static String runtime() {
     return String.join(
         "\n",
         Helper.read("platform.c"),
         Helper.read("test_type.c"),
-        BoardRuntime.either(board, Helper.read("differences.c")));
+        BoardRuntime.either(BoardRuntime.text(), Helper.read("differences.c")));
   }
 
   @Override
@@ -70,15 +66,12 @@ public sealed class PlainStyle implements SuiteStyle permits SharedRuntimeStyle 
 
   @Override
   public void listTests(SuiteTests suite, CodeText out) {
-    // In a module the name of a test says what its title does.
-    boolean named = suite.request().ofModule();
-    if (named) {
-      out.line(
-          OwnNames.markAll(
-              "#define FARKAS_TEST_THAT(test, end, code) FARKAS_ROW(#test, test, end, code)"));
-      out.line(
-          OwnNames.markAll("#define FARKAS_TEST(test) FARKAS_ROW(#test, test, FARKAS_RETURNS, 0)"));
-    }
+    // The name of a test says what its title does.
+    out.line(
+        OwnNames.markAll(
+            "#define FARKAS_TEST_THAT(test, end, code) FARKAS_ROW(#test, test, end, code)"));
+    out.line(
+        OwnNames.markAll("#define FARKAS_TEST(test) FARKAS_ROW(#test, test, FARKAS_RETURNS, 0)"));
     out.open(OwnNames.markAll("static const struct farkas_test farkas_tests[] = {"));
     Set<SuiteTests.Entry> stale = suite.stale();
     Set<SuiteTests.Entry> firsts = suite.firstOfFunctions();
@@ -86,11 +79,7 @@ public sealed class PlainStyle implements SuiteStyle permits SharedRuntimeStyle 
       out.raw(firsts.contains(each) ? "\n" : "");
       String ending =
           stale.contains(each) ? OwnNames.markAll("FARKAS_RETURNS, FARKAS_FRESH") : each.ending();
-      if (!named) {
-        out.line(
-            OwnNames.mark("FARKAS_ROW(%s, %s, %s),")
-                .formatted(each.quotedTitle(), each.function(), ending));
-      } else if (ending.equals(OwnNames.markAll("FARKAS_RETURNS, 0"))) {
+      if (ending.equals(OwnNames.markAll("FARKAS_RETURNS, 0"))) {
         out.line(OwnNames.mark("FARKAS_TEST(") + each.function() + "),");
       } else {
         out.line(OwnNames.mark("FARKAS_TEST_THAT(%s, %s),").formatted(each.function(), ending));

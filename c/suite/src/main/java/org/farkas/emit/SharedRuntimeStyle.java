@@ -89,7 +89,7 @@ public final class SharedRuntimeStyle extends PlainStyle {
     out.line(
         "/* Expectations and the test runner for the suites in this folder, written by Farkas. */");
     out.raw(Helper.read("processes.c")).blank();
-    out.raw(PlainStyle.runtime(BoardRuntime.text())).blank();
+    out.raw(PlainStyle.runtime()).blank();
     out.line("#pragma GCC diagnostic push");
     out.line("#pragma GCC diagnostic ignored \"-Wunused-function\"").blank();
     SHARED.forEach(each -> out.raw(each.text()).blank());

@@ -82,8 +82,7 @@ public final class SuiteFile {
       // A test that stops its call goes on as if the call had returned.
       RunEnd end = test.run().end().equals(RunEnd.STOPPED) ? RunEnd.RETURNED : test.run().end();
       boolean alone = keepsState || end.kind() != RunEnd.Kind.RETURNED;
-      String function =
-          names.fresh(!request.ofModule() ? name + "_" + id : findings ? id : "test_" + id);
+      String function = names.fresh(findings ? id : "test_" + id);
       candidates.add(new SuiteTests.Entry(request.unit(), id, test.title(), function, end, alone));
     }
     List<SuiteTests.Entry> entries = new ArrayList<>();
@@ -275,10 +274,9 @@ public final class SuiteFile {
     out.close("}");
   }
 
-  private void comment(EmissionTest test, CodeText out) {
-    // In a module the name says what the title does.
-    List<String> lines = new ArrayList<>(request.ofModule() ? List.of() : List.of(test.title()));
-    test.comments().forEach(comment -> lines.add((request.ofModule() ? "" : "  ") + comment));
+  private static void comment(EmissionTest test, CodeText out) {
+    // The name says what the title does.
+    List<String> lines = new ArrayList<>(test.comments());
     test.finding().ifPresent(what -> lines.add("Finding: " + what));
     RunEnd end = test.run().end();
     switch (end.kind()) {
@@ -287,13 +285,7 @@ public final class SuiteFile {
       case EXITED -> lines.add("The call exits with status " + end.code() + ".");
       case ABORTED, CRASHED -> lines.add("The call ends with signal " + end.code() + ".");
     }
-    if (request.ofModule()) {
-      lines.forEach(line -> out.line("/* " + CharacterText.inComment(line) + " */"));
-      return;
-    }
-    out.line("/*");
-    lines.forEach(line -> out.line(" * " + CharacterText.inComment(line)));
-    out.line(" */");
+    lines.forEach(line -> out.line("/* " + CharacterText.inComment(line) + " */"));
   }
 
   private TestTables.Row row(EmissionTest test, SuiteTests.Entry entry) {
@@ -306,10 +298,7 @@ public final class SuiteFile {
     String foot = style.foot(entry) + "\n";
     // Boards know the tests of a suite with registers by their text.
     boolean joins =
-        request.ofModule()
-            && !findings
-            && request.source().fixedMemory().isEmpty()
-            && !DeviceMemory.isUsedBy(test);
+        !findings && request.source().fixedMemory().isEmpty() && !DeviceMemory.isUsedBy(test);
     return new TestTables.Row(
         SuiteParts.test(test),
         test.inputs().kind().unit(),

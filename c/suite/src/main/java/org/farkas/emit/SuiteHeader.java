@@ -20,7 +20,7 @@ public final class SuiteHeader {
   static void write(SuiteFile file, SuiteTests suite, SuiteStyle style, CodeText out) {
     EmissionRequest request = suite.request();
     boolean findings = file.showsFindings();
-    String subject = request.subject();
+    String subject = request.includePath();
     out.line("/*");
     comment(out, (findings ? "Findings in " : "Tests of ") + subject + ", written by Farkas.");
     out.line(" *");

@@ -132,11 +132,13 @@ public final class EmissionTrial implements AutoCloseable {
 
   /**
    * A request that knows what the compilers say of the source: found by trying, as in real life.
+   *
+   * @param unit the name of the module, which names the files
    */
-  public EmissionRequest request(String function, List<EmissionTest> tests) {
+  public EmissionRequest request(String unit, List<EmissionTest> tests) {
     QuietWarnings quiet = QuietWarnings.NONE;
     for (EmittedFile file :
-        new StyledEmitter(new PlainStyle()).emit(request(function, tests, QuietWarnings.NONE))) {
+        new StyledEmitter(new PlainStyle()).emit(request(unit, tests, QuietWarnings.NONE))) {
       for (String compiler : compilers()) {
         SortedSet<String> names = QuietWarnings.named(compileFromInput(file, compiler));
         SortedSet<String> none = new TreeSet<>();
@@ -147,18 +149,17 @@ public final class EmissionTrial implements AutoCloseable {
                     : new QuietWarnings(none, names, none));
       }
     }
-    return request(function, tests, quiet);
+    return request(unit, tests, quiet);
   }
 
-  private EmissionRequest request(String function, List<EmissionTest> tests, QuietWarnings quiet) {
+  private EmissionRequest request(String unit, List<EmissionTest> tests, QuietWarnings quiet) {
     List<String> all = new ArrayList<>(flags);
     all.addAll(BuildSettings.SEMANTICS_FLAGS);
     Set<String> stubs = new LinkedHashSet<>(built.stubs());
     stubs.removeIf(StubNames::isPointerStub);
     return new EmissionRequest(
         program.source(),
-        function,
-        function,
+        unit,
         tests,
         "unit.c",
         List.of(),
@@ -180,10 +181,11 @@ public final class EmissionTrial implements AutoCloseable {
   public List<EmissionTest> tests(List<InputVector> vectors) {
     List<EmissionTest> tests = new ArrayList<>();
     for (InputVector vector : vectors) {
-      String id = String.valueOf(tests.size() + 1);
+      int number = tests.size() + 1;
       NativeRun run = run(vector);
       EmissionTest test =
-          EmissionTest.of(id, "vector " + id, vector, run, List.of("made by a trial"));
+          EmissionTest.of(
+              "vector_" + number, "vector " + number, vector, run, List.of("made by a trial"));
       tests.add(test.observing(machine().calls(vector, MAX_INSTRUCTIONS)));
     }
     return tests;
@@ -192,6 +194,17 @@ public final class EmissionTrial implements AutoCloseable {
   private Machine machine() {
     return new Machine(
         program.module(), program.source(), Simplifications.newContext(), MachineOptions.DEFAULT);
+  }
+
+  /** Emits a suite as a run without a framework does, and writes the header that it includes. */
+  public List<EmittedFile> withSharedHeader(String unit, List<EmissionTest> tests) {
+    try {
+      Files.writeString(folder.resolve(SharedRuntimeStyle.HEADER), SharedRuntimeStyle.header());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    EmissionRequest request = request(unit, tests);
+    return new StyledEmitter(SharedRuntimeStyle.orPlain(request)).emit(request);
   }
 
   /** Emits tests of these inputs and requires that they compile silently and pass. */

@@ -75,9 +75,9 @@ class EndingsTest {
 
       assertThat(outcome.status()).isZero();
       assertThat(outcome.output())
-          .contains("ok 1 - vector 1")
-          .contains("ok 2 - vector 2 # SKIP")
-          .contains("ok 3 - vector 3 # SKIP");
+          .contains("ok 1 - test_vector_1")
+          .contains("ok 2 - test_vector_2 # SKIP")
+          .contains("ok 3 - test_vector_3 # SKIP");
     }
   }
 
@@ -101,7 +101,7 @@ class EndingsTest {
       assertThat(trial.compile(file, trial.compilers().getFirst())).isEmpty();
 
       assertThat(trial.executeForResults(file).output())
-          .isEqualTo("1..2\nok 1 - vector 1\nok 2 - vector 2\n");
+          .isEqualTo("1..2\nok 1 - test_vector_1\nok 2 - test_vector_2\n");
     }
   }
 
@@ -159,11 +159,12 @@ class EndingsTest {
         union uneven { char raw[7]; struct { char c; int n; } pair; };
         struct all { enum level level; unsigned long big; float f; double d; char text[6]; int *at;
                      int table[5]; double reals[5]; union bits bits; union uneven uneven; unsigned field : 3;
-                     long double wide; };
+                     long double wide; char untouched; };
         static int count;
         int change(struct all *a, int by)
         {
             if (!a) return 0;
+            for (int i = 0; i < 5; i++) { a->table[i] = 7; a->reals[i] = 7; }
             a->level = HIGH; a->big = 5; a->f = 1; a->d = 0.0; a->text[0] = 'a'; a->at = &count;
             a->table[4] = 1; a->reals[3] = 2.5; a->bits.part[1] = 3; a->uneven.raw[2] = 4; a->field = 5;
             a->wide = 1.25L;
@@ -182,11 +183,15 @@ class EndingsTest {
                 "a->table[3] = 1; a->reals[3] = 2.25; a->bits.part[1] = 4;")
             .replace("a->uneven.raw[2] = 4; a->field = 5;", "a->uneven.raw[2] = 5; a->field = 4;")
             .replace("1.25L", "1.125L")
-            .replace("count = 6", "count = 7")
+            .replace("count = 6", "count = 7; a->untouched = 1")
             .replace("return by", "return -by");
     try (EmissionTrial trial = new EmissionTrial(folder, source)) {
       InputVector vector =
-          new InputEdit(trial.layout("change")).point("a", "*a").set("by", 2).vector();
+          new InputEdit(trial.layout("change"))
+              .point("a", "*a")
+              .set("*a", 24, 8, Double.doubleToLongBits(1.0)) // so that the call changes d
+              .set("by", 2)
+              .vector();
       EmittedFile file =
           new StyledEmitter(new PlainStyle())
               .emit(trial.request("change", trial.tests(List.of(vector))))
@@ -201,21 +206,22 @@ class EndingsTest {
         assertThat(outcome.status()).isEqualTo(1);
         assertThat(outcome.output())
             .containsPattern("(?m)^# line \\d+: result: expected 2 \\(2\\), got -2$")
-            .contains(": count: expected 6 (6), got 7")
-            .contains(": a[0].level: expected HIGH (1), got 0")
-            .contains(": a[0].big: expected 0x5, got 0x6")
-            .contains(": a[0].f: expected 1, got 2")
-            .contains(": a[0].d: expected 0, got -0")
-            .contains(": a[0].text: expected \"a")
-            .contains(": a[0].at: expected &count (0x")
-            .contains(": a[0].table, element 3: expected 0x0, got 0x1")
-            .contains(": a[0].table, element 4: expected 0x1, got 0x0")
+            .contains(": farkas_changed(count): expected 6 (6), got 7")
+            .contains(": farkas_changed(a[0].level): expected HIGH (1), got 0")
+            .contains(": farkas_changed(a[0].big): expected 0x5, got 0x6")
+            .contains(": farkas_changed(a[0].f): expected 1, got 2")
+            .contains(": farkas_changed(a[0].d): expected 0, got -0")
+            .contains(": farkas_changed_bytes(a[0].text): expected \"a")
+            .contains(": farkas_changed(a[0].at): expected &count (0x")
+            .contains(": a[0].table, element 3: expected 0x7, got 0x1")
+            .contains(": a[0].table, element 4: expected 0x1, got 0x7")
             .contains(": a[0].reals, element 3: expected 2.5, got 2.25")
             .contains(": a[0].bits.whole: expected 768 (768), got 1024")
             .contains(": (void *)&a[0].uneven, byte 2: expected 0x04, got 0x05")
-            .contains(": a[0].field: expected 5 (5), got 4")
-            .contains(": a[0].wide: expected 1.25, got 1.125")
-            .contains("not ok 1 - vector 1");
+            .contains(": farkas_changed_bits(a[0], field): expected 5 (5), got 4")
+            .contains(": farkas_changed(a[0].wide): expected 1.25, got 1.125")
+            .contains(": a: byte 144 has changed")
+            .contains("not ok 1 - test_vector_1");
       }
     }
   }
@@ -256,7 +262,8 @@ class EndingsTest {
       trial.compilesAndPasses(file);
       Files.writeString(folder.resolve("unit.c"), source.replace("s->a = 1", "s->a = 2"));
       assertThat(trial.compile(file, trial.compilers().getFirst())).isEmpty();
-      assertThat(trial.execute(file).output()).contains(": s[0].a: expected 1 (1), got 2");
+      assertThat(trial.execute(file).output())
+          .contains(": farkas_changed(s[0].a): expected 1 (1), got 2");
     }
   }
 

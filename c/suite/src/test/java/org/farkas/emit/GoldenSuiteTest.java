@@ -83,18 +83,25 @@ class GoldenSuiteTest {
       for (EmissionTest test : trial.tests(suite.inputs().apply(trial))) {
         tests.add(abnormal(name, test) ? test.showing("what goes wrong") : test);
       }
-      List<EmittedFile> files =
-          new StyledEmitter(new PlainStyle()).emit(trial.request(suite.function(), tests));
-      for (EmittedFile file : files) {
+      for (EmittedFile file : trial.withSharedHeader(suite.function(), tests)) {
         trial.compilesAndPasses(file);
         String kind = file.name().startsWith("findings") ? ".findings.c" : ".tests.c";
-        Path expected = FOLDER.resolve(name + kind);
-        if (UPDATE) {
-          Files.writeString(expected, file.content());
-        }
-        assertThat(file.content()).isEqualTo(Files.readString(expected));
+        compare(name + kind, file.content());
       }
     }
+  }
+
+  @Test
+  void theSharedHeaderIsAsExpected() throws IOException {
+    compare(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header());
+  }
+
+  private static void compare(String fileName, String text) throws IOException {
+    Path expected = FOLDER.resolve(fileName);
+    if (UPDATE) {
+      Files.writeString(expected, text);
+    }
+    assertThat(text).isEqualTo(Files.readString(expected));
   }
 
   private static boolean abnormal(String name, EmissionTest test) {
@@ -108,7 +115,7 @@ class GoldenSuiteTest {
     for (String name : suites().keySet()) {
       expected.addAll(List.of(name + ".c", name + ".tests.c"));
     }
-    expected.add("average.findings.c");
+    expected.addAll(List.of("average.findings.c", SharedRuntimeStyle.HEADER));
     try (Stream<Path> files = Files.list(FOLDER)) {
       assertThat(files.map(f -> f.getFileName().toString()).collect(Collectors.toSet()))
           .isEqualTo(expected);

@@ -44,14 +44,15 @@ class OneProcessTest {
   @Test
   void onlyTheFirstTestOfAStaticLocalRuns() {
     assertThat(passes(COUNTER, "-DFARKAS_ONE_PROCESS"))
-        .contains("ok 1 - vector 1\n", "ok 2 - vector 2 # SKIP", "ok 3 - vector 3 # SKIP")
+        .contains(
+            "ok 1 - test_vector_1\n", "ok 2 - test_vector_2 # SKIP", "ok 3 - test_vector_3 # SKIP")
         .contains("# skipped 2 of 3 tests");
   }
 
   @Test
   void aSkippedTestRunsAloneWithoutACommandLine() {
     assertThat(passes(COUNTER, "-DFARKAS_ONE_PROCESS", "-DFARKAS_ONLY=3"))
-        .isEqualTo("ok 3 - vector 3\n");
+        .isEqualTo("ok 3 - test_vector_3\n");
   }
 
   @Test

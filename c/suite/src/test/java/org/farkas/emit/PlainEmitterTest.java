@@ -466,8 +466,7 @@ class PlainEmitterTest {
         int fill(struct record *r, struct record **list)
         {
             if (!r || !list) return 1;
-            r[60].id = 8;
-            list[3] = r;
+            for (int i = 0; i < 5; i++) { r[60 + i].id = 8; list[3 + i] = r; }
             return 0;
         }
         """;
@@ -675,7 +674,11 @@ class PlainEmitterTest {
   void onlyWhatCompilersWarnOfIsKeptQuiet() {
     String source = "int clean(int x) { return x > 3; }\n";
     try (EmissionTrial trial = trial(source)) {
-      assertThat(trial.passesOnRandomInputs("clean", 1))
+      // The run-time has pragmas of its own, so this suite takes it from the header.
+      InputVector vector = new InputEdit(trial.layout("clean")).vector();
+      EmittedFile file = trial.withSharedHeader("clean", trial.tests(List.of(vector))).getFirst();
+      trial.compilesAndPasses(file);
+      assertThat(file.content())
           .contains("/* The source under test. */\n#include \"unit.c\"\n\n")
           .doesNotContain("#pragma", "farkas_user_main");
     }

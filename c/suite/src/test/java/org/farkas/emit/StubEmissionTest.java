@@ -191,7 +191,7 @@ class StubEmissionTest {
       for (String compiler : trial.compilers()) {
         assertThat(trial.compile(file, compiler, "-DFARKAS_ONE_PROCESS")).isEmpty();
         assertThat(trial.execute(file).status()).isZero();
-        assertThat(trial.execute(file).output()).contains("ok 2 - vector 2 # SKIP");
+        assertThat(trial.execute(file).output()).contains("ok 2 - test_vector_2 # SKIP");
       }
     }
   }
@@ -233,8 +233,8 @@ class StubEmissionTest {
       String text = trial.passes("flush", List.of(inputs.vector()));
 
       assertThat(text)
-          .contains(".send = pointer_stub_1")
-          .contains("expect_int(pointer_stub_1_calls, 2);");
+          .contains(".send = send_fake_1")
+          .contains("expect_int(send_fake_1_calls, 2);");
     }
   }
 
@@ -294,7 +294,7 @@ class StubEmissionTest {
       String text = trial.passes("start", List.of(inputs.vector()));
 
       assertThat(text)
-          .contains("expect_int(control, 77);")
+          .contains("expect_int(farkas_changed(control), 77);")
           .contains("void reg_write(volatile unsigned int *reg, unsigned int value)");
     }
   }

@@ -311,8 +311,8 @@ final class CSuiteTrials {
   }
 
   private EmittedFile emit(EmissionRequest request) {
-    boolean shared = request.ofModule() && output.isEmpty();
-    return new StyledEmitter(shared ? SharedRuntimeStyle.orPlain(request) : new PlainStyle())
+    return new StyledEmitter(
+            output.isEmpty() ? SharedRuntimeStyle.orPlain(request) : new PlainStyle())
         .emit(request)
         .getFirst();
   }

@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.farkas.base.text.Include;
-import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.AccessHooks;
@@ -119,7 +118,6 @@ public record TestDelivery(
     EmissionRequest whole =
         new EmissionRequest(
             program.source(),
-            /* function= */ "",
             order.unit(),
             suite,
             program.copies().nameOf(source).orElseGet(() -> includePath(folder, source)),
@@ -159,9 +157,6 @@ public record TestDelivery(
     EmissionRequest request = trials.request();
     Optional<SuiteBuild.Redirected> redirected = Optional.empty();
     for (EmittedFile file : regular.files()) {
-      BoardRuntime.headerOf(file.content(), request)
-          .ifPresent(
-              text -> files.add(OutputFile.text("tests/" + BoardRuntime.HEADER, text, false)));
       if (file.content().contains("/" + DeviceMemory.SOURCE + "\"\n")) {
         List<EmissionTest> kept = tests.matching(test -> test.finding().isEmpty());
         RedirectedSuite.Result board =

@@ -1,7 +1,6 @@
 package org.farkas.emit.board;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.farkas.emit.request.EmissionRequest;
@@ -15,9 +14,6 @@ import org.jspecify.annotations.NullMarked;
 /** The part of a plain suite that replaces processes and the C library's output on a board. */
 @NullMarked
 public final class BoardRuntime {
-  /** The file that holds it, beside the suite of one function. */
-  public static final String HEADER = "farkas_board.h";
-
   /** The macro that is defined on a board. */
   public static final String FREESTANDING = OwnNames.mark("FARKAS_FREESTANDING");
 
@@ -40,13 +36,6 @@ public final class BoardRuntime {
         read("endings.c"),
         read("streams.c"),
         read("runner.c"));
-  }
-
-  /** The contents of {@link #HEADER}, or empty if a suite does not include it. */
-  public static Optional<String> headerOf(String suite, EmissionRequest request) {
-    return suite.contains("\n#include \"" + HEADER + "\"\n")
-        ? Optional.of(OwnNames.resolve(text(), request.words().all()))
-        : Optional.empty();
   }
 
   /** Chooses between two texts, each of which ends with a line break. */

@@ -43,8 +43,8 @@ import org.farkas.testcase.InputObject;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Writes the checks of a test's objects, output and stub calls. The suite of a module asserts only
- * what has changed, and checks the rest at once.
+ * Writes the checks of a test's objects, output and stub calls. A test asserts only what has
+ * changed, and checks the rest at once.
  */
 @NullMarked
 final class StateChecks {
@@ -80,14 +80,13 @@ final class StateChecks {
     this.plan = plan;
     this.states = new HashMap<>(plan.states());
     writes().forEach(it -> states.remove(it.object()));
-    states.keySet().removeIf(id -> request.ofModule() && (isAside(id) || isNeverWritten(id)));
+    states.keySet().removeIf(id -> isAside(id) || isNeverWritten(id));
     this.changes =
         test.skipped()
             .observed()
             .filter(
                 it ->
-                    request.ofModule()
-                        && !AccessHooks.changesReads(test.inputs())
+                    !AccessHooks.changesReads(test.inputs())
                         && !it.afterSetUp().isEmpty()
                         && it.afterSetUp().keySet().containsAll(states.keySet()))
             .map(
@@ -109,11 +108,7 @@ final class StateChecks {
   }
 
   private List<Observation.Answer> answers() {
-    return test.skipped()
-        .observed()
-        .filter(_ -> request.ofModule())
-        .map(it -> it.handles().answers())
-        .orElse(List.of());
+    return test.skipped().observed().map(it -> it.handles().answers()).orElse(List.of());
   }
 
   /** Checks what the module's own getters say of the objects that it has allocated. */
@@ -143,7 +138,7 @@ final class StateChecks {
   /** The statements before the call that watch the objects that the test has set. */
   List<String> watch(Watches watches) {
     List<String> statements = new ArrayList<>();
-    for (int id = 0; request.ofModule() && id < test.inputs().objectCount(); id++) {
+    for (int id = 0; id < test.inputs().objectCount(); id++) {
       boolean set =
           changes.isPresent()
               || !(test.inputs().object(id).origin() instanceof InputObject.InitialVariable);
@@ -297,8 +292,7 @@ final class StateChecks {
     }
     Comparisons comparisons = comparisons(out, after, place.spelling());
     boolean tooLarge =
-        request.ofModule()
-            && after.value().sizeBytes() > MAX_WHOLE_BYTES
+        after.value().sizeBytes() > MAX_WHOLE_BYTES
             && !FlexibleArrays.in(place.element())
             && (changes.isPresent()
                 || !(test.inputs().object(id).origin() instanceof InputObject.InitialVariable));

@@ -36,7 +36,7 @@ import org.farkas.source.tree.Printer;
 import org.farkas.source.tree.Statement;
 
 /**
- * The test program of a C++ function or file. It includes the unchanged source.
+ * The test program of a C++ file. It includes the unchanged source.
  *
  * @param doubles what it must define in place of the program's other files
  * @param variables those of its stubs
@@ -124,7 +124,7 @@ public record CppSuite(
     Map<String, String> parts = new HashMap<>();
     Bodies bodies = bodies(CppSuite::function, (_, it) -> it, Map.of(), parts);
     StringBuilder out = new StringBuilder(bodies.text()).append(startOfMain());
-    // A module's list has no numbers, so that a new test changes no other line.
+    // Only trials number their tests. In a delivered list, a new test changes no other line.
     boolean numbered = tests.stream().allMatch(it -> Character.isDigit(it.test().id().charAt(0)));
     out.append("  int failed = 0;\n")
         .append(

@@ -29,9 +29,7 @@ abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTes
     CodeText out = new CodeText();
     out.line(
         "/* Tests of %s. For build instructions, see %s. */"
-            .formatted(
-                suite.request().unit() + (suite.request().ofModule() ? "" : "()"),
-                fileName(suite)));
+            .formatted(suite.request().unit(), fileName(suite)));
     runner(suite, out);
     return List.of(EmittedFile.beside(suite.name() + ".cpp", out.toString()));
   }

@@ -13,9 +13,8 @@ import org.farkas.source.SourceModel;
 import org.farkas.source.SourceWords;
 
 /**
- * A suite to be written.
+ * The suite of a module, to be written.
  *
- * @param function the function under test; empty for the suite of a whole module
  * @param unit names the files
  * @param includePath of the pristine source, as the emitted file's {@code #include} spells it:
  *     relative to the emitted file, or absolute
@@ -35,7 +34,6 @@ import org.farkas.source.SourceWords;
  */
 public record EmissionRequest(
     SourceModel source,
-    String function,
     String unit,
     List<EmissionTest> tests,
     String includePath,
@@ -84,7 +82,6 @@ public record EmissionRequest(
   public EmissionRequest compiledBy(SuiteCompilers suited, QuietWarnings warnings) {
     return new EmissionRequest(
         source,
-        function,
         unit,
         tests,
         includePath,
@@ -107,7 +104,6 @@ public record EmissionRequest(
       List<EmissionTest> someTests, List<OtherFile> someOthers, Workarounds someWorkarounds) {
     return new EmissionRequest(
         source,
-        function,
         unit,
         someTests,
         includePath,
@@ -136,19 +132,9 @@ public record EmissionRequest(
     return TestList.of(tests).ofSameUnit(test);
   }
 
-  /** Whether the suite tests all functions of a module. */
-  public boolean ofModule() {
-    return function.isEmpty();
-  }
-
-  /** What the suite tests, for its comments. */
-  public String subject() {
-    return ofModule() ? includePath : function + "() in " + includePath;
-  }
-
   /** The function that a test calls, as the source declares it. */
   public FunctionInfo functionInfo(EmissionTest test) {
-    String name = ofModule() ? test.inputs().kind().unit() : function;
+    String name = test.inputs().kind().unit();
     return source
         .function(name)
         .orElseThrow(

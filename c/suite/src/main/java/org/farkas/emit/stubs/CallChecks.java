@@ -81,13 +81,10 @@ public record CallChecks(
               && (!stub.returnsValue() || command.count() > 0)
               && request.testsOfSameUnit(test).stream()
                   .anyMatch(it -> !it.callsOf(stub.irName()).isEmpty())
-          : request.ofModule()
-              ? command.count() > 0
-              : stub.command()
-                  && request.tests().stream().anyMatch(each -> callsIn(each, stub) > 0)) {
+          : command.count() > 0) {
         out.line(OwnNames.mark("expect_int(%s, %d);").formatted(stub.calls(), command.count()));
         for (int i = 0; i < command.first().size(); i++) {
-          if (request.ofModule() && command.count() > 1 && fitsOneLine(stub)) {
+          if (command.count() > 1 && fitsOneLine(stub)) {
             List<String> conditions = new ArrayList<>();
             arguments(
                 stub,
@@ -107,7 +104,7 @@ public record CallChecks(
         }
       }
     }
-    if (request.ofModule() && commands(stubs) > (allCalls > 0 ? 1 : 0)) {
+    if (commands(stubs) > (allCalls > 0 ? 1 : 0)) {
       out.line(OwnNames.markAll("expect_int(farkas_stub_calls(), %d);").formatted(allCalls));
     }
     plan.checks(Check.Order.class)
@@ -190,8 +187,7 @@ public record CallChecks(
 
   /** Whether the code only asks a stub about one of its own arguments, as with a getter. */
   private boolean isGetter(Stub stub, List<ObservedCall> calls) {
-    return request.ofModule()
-        && stub.type().parameters().size() == 1
+    return stub.type().parameters().size() == 1
         && calls.size() < test.calls().size()
         && calls.stream()
             .map(call -> call.values().get(0))
@@ -230,8 +226,7 @@ public record CallChecks(
               && value.value().pointers().values().stream()
                   .anyMatch(target -> addresses.of(target, pointer).isPresent());
       boolean localOutput =
-          request.ofModule()
-              && type instanceof CType.Pointer pointer
+          type instanceof CType.Pointer pointer
               && addresses.of(value.value().targetAt(0), pointer).isEmpty()
               && stub.outputs().containsKey(i);
       if ((!follow && !localOutput)

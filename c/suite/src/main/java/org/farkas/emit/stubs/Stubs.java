@@ -340,7 +340,7 @@ public final class Stubs {
             .map(it -> it.replaceAll("\\[\\d+]|.*[.>*]", ""))
             .distinct()
             .toList();
-    return request.ofModule() && names.size() == 1 && names.getFirst().matches("[A-Za-z]\\w+")
+    return names.size() == 1 && names.getFirst().matches("[A-Za-z]\\w+")
         ? names.getFirst() + "_fake_"
         : "pointer_stub_";
   }

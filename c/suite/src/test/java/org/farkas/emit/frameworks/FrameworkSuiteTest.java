@@ -168,12 +168,12 @@ class FrameworkSuiteTest {
     return switch (framework) {
       case "cmocka" -> "result: expected 42 \\(42\\), got 63.*<stdin>:\\d+: error: Failure!";
       case "check" -> "<stdin>:\\d+:F:vector 2:.*result: expected 42 \\(42\\), got 63";
-      case "unity" -> "test_door_open.c:\\d+:test_door_open_2:FAIL: Expected 42 Was 63. result";
+      case "unity" -> "test_door_open.c:\\d+:test_vector_2:FAIL: Expected 42 Was 63. result";
       case "googletest" -> "<stdin>:\\d+: Failure.*result: expected 42 \\(42\\), got 63";
       case "cpputest" ->
-          "Failure in TEST\\(door_open, test_2\\) .*<stdin>:\\d+: error: .*result.*<42 .*<63 ";
+          "Failure in TEST\\(door_open, vector_2\\) .*<stdin>:\\d+: error: .*result.*<42 .*<63 ";
       case "catch2", "doctest" ->
-          "test_door_open_2.*<stdin>:\\d+: result: expected 42 \\(42\\), got 63";
+          "test_vector_2.*<stdin>:\\d+: result: expected 42 \\(42\\), got 63";
       default -> throw new AssertionError(framework);
     };
   }
