@@ -12,4 +12,10 @@ import org.farkas.model.PreconditionKind;
  * @param where the first place that relies on it
  */
 public record RequiredPrecondition(
-    String subject, String message, SourceSpan where, PreconditionKind kind) {}
+    String subject, String message, SourceSpan where, PreconditionKind kind) {
+
+  /** Tells preconditions apart. One pointer may have to be both not null and large enough. */
+  public String key() {
+    return kind + " " + subject;
+  }
+}

@@ -52,7 +52,7 @@ final class Gathered {
   void add(StrategyResult found) {
     found.candidates().forEach(this::add);
     findings.addAll(found.findings());
-    found.requiredPreconditions().forEach(each -> preconditions.putIfAbsent(each.subject(), each));
+    found.requiredPreconditions().forEach(each -> preconditions.putIfAbsent(each.key(), each));
     mismatches.addAll(found.mismatches());
     effort = effort.plus(found.effort());
   }

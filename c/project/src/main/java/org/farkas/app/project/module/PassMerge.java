@@ -129,9 +129,7 @@ final class PassMerge {
             Finding.distinct(
                 Stream.concat(before.findings().stream(), found.findings().stream()).toList()),
             FunctionResult.union(
-                before.preconditions(),
-                found.requiredPreconditions(),
-                RequiredPrecondition::subject),
+                before.preconditions(), found.requiredPreconditions(), RequiredPrecondition::key),
             FunctionResult.union(before.mismatches(), found.mismatches(), ReplayMismatch::message),
             certificates,
             verdicts,
