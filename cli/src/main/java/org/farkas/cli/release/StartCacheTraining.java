@@ -42,6 +42,12 @@ public final class StartCacheTraining {
             "--out",
             out + "/all"),
         List.of(
+            "generate",
+            examples + "/strings/setting.c",
+            "--function=is_blank",
+            "--out",
+            out + "/function"),
+        List.of(
             "generate", examples + "/greenhouse/src", "--budget=300ms", "--out", out + "/folder"),
         pump,
         pump);

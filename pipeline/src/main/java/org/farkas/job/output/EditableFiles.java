@@ -3,6 +3,7 @@ package org.farkas.job.output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.farkas.base.Category;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
@@ -35,23 +37,55 @@ public final class EditableFiles {
   }
 
   /**
-   * Writes a file. An edited one is left alone if Farkas has nothing new for it.
+   * Writes files. An edited one is left alone if Farkas has nothing new for it.
    *
-   * @throws DiagnosticException if it was edited, or cannot be written
+   * @return an error for each file that was not written, because it was edited or is the user's
+   * @throws DiagnosticException if the folder cannot be written
    */
+  public synchronized List<DiagnosticException> write(List<OutputFile> files) {
+    List<OutputFile> due = new ArrayList<>();
+    List<DiagnosticException> refusals = new ArrayList<>();
+    for (OutputFile file : files) {
+      try {
+        if (announce(file)) {
+          due.add(file);
+        }
+      } catch (DiagnosticException e) {
+        if (e.diagnostic().category() != Category.USER) {
+          throw e;
+        }
+        refusals.add(e);
+      }
+    }
+    if (!due.isEmpty()) {
+      // The manifest knows both versions meanwhile, so an interrupted run leaves no seeming edit.
+      storeManifest();
+      replace(due);
+    }
+    return refusals;
+  }
+
+  /** The same for one file, but throws its error. */
   public synchronized void write(OutputFile file) {
+    List<DiagnosticException> refusals = write(List.of(file));
+    if (!refusals.isEmpty()) {
+      throw refusals.getFirst();
+    }
+  }
+
+  /** Notes the coming contents of a file, and returns whether it must be written. */
+  private boolean announce(OutputFile file) {
     String hash = ContentHash.ofBytes(file.content());
     SortedSet<String> known = new TreeSet<>(hashes.getOrDefault(file.path(), new TreeSet<>()));
     if (isEdited(file.path()) && known.contains(hash)) {
-      return;
+      return false;
     }
     // A file that already has the new contents loses nothing.
     known.add(hash);
     Map<String, SortedSet<String>> both = Map.of(file.path(), known);
     folder.requireReplaceable(file, new Manifest(Manifest.PROJECT, new TreeMap<>(both)));
     hashes.putAll(both);
-    storeManifest();
-    replace(file);
+    return true;
   }
 
   /**
@@ -72,8 +106,14 @@ public final class EditableFiles {
 
   /** Writes a file into which all edits were merged. */
   public synchronized void replace(OutputFile file) {
-    folder.store(file);
-    hashes.put(file.path(), new TreeSet<>(Set.of(ContentHash.ofBytes(file.content()))));
+    replace(List.of(file));
+  }
+
+  private void replace(List<OutputFile> files) {
+    folder.store(files);
+    for (OutputFile file : files) {
+      hashes.put(file.path(), new TreeSet<>(Set.of(ContentHash.ofBytes(file.content()))));
+    }
     storeManifest();
   }
 

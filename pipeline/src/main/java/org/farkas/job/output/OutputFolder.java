@@ -129,7 +129,7 @@ public record OutputFolder(Path folder, String unit, boolean force) {
   void requireReplaceable(OutputFile file, Manifest manifest) {
     change(
         files -> {
-          if (differs(file.path(), manifest) && !files.holds(file.path(), file.content())) {
+          if (!files.holds(file.path(), file.content())) {
             files.requireWritable(file.path());
             requireUnedited(file.path(), manifest);
           }

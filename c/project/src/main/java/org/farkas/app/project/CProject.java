@@ -43,7 +43,6 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredModules;
 import org.farkas.app.run.ExtraSuite;
 import org.farkas.base.Budget;
-import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.scan.HeaderText;
 import org.farkas.job.ExitStatus;
@@ -618,15 +617,8 @@ public final class CProject implements Project, AutoCloseable {
   /** Writes files of the tests folder; an edited one is reported and stops no other. */
   ExitStatus write(List<OutputFile> outputs) {
     ExitStatus status = ExitStatus.DECIDED;
-    for (OutputFile file : outputs) {
-      try {
-        files.write(file);
-      } catch (DiagnosticException e) {
-        if (e.diagnostic().category() != Category.USER) {
-          throw e;
-        }
-        status = user.failed("", e);
-      }
+    for (DiagnosticException refusal : files.write(outputs)) {
+      status = user.failed("", refusal);
     }
     return status;
   }
