@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.farkas.app.ScratchFolder;
+import org.farkas.app.committed.text.SuiteText;
 import org.farkas.base.Budget;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.TestOutcome;
@@ -48,6 +49,15 @@ public record CommittedSuite(Path tests, SuiteBuild build) {
       return tests.stream()
           .filter(it -> !it.passed() && it.status() != TestOutcome.Status.SKIPPED)
           .toList();
+    }
+
+    /** The test of a suite's text that one of its outcomes is about. Titles need not be unique. */
+    public Optional<String> testOf(TestOutcome outcome, SuiteText text) {
+      long earlier =
+          tests.stream()
+              .filter(it -> it.number() < outcome.number() && it.title().equals(outcome.title()))
+              .count();
+      return text.titled(outcome.title(), earlier);
     }
 
     public boolean passed() {

@@ -171,16 +171,29 @@ public final class SuiteText {
 
   /** The test that its framework reports under a title. */
   public Optional<String> titled(String title) {
+    return titled(title, 0);
+  }
+
+  /**
+   * The same where several tests may have one title.
+   *
+   * @param earlier how many tests the framework has already reported under that title
+   */
+  public Optional<String> titled(String title, long earlier) {
     int dot = title.indexOf('.');
     return Stream.of(title, named(title.substring(0, Math.max(0, dot)), title.substring(dot + 1)))
         .filter(tests::containsKey)
         .findFirst()
-        .or(() -> Optional.ofNullable(titles().get(title.replace("\\", ""))));
+        .or(
+            () ->
+                titles().getOrDefault(title.replace("\\", ""), List.of()).stream()
+                    .skip(earlier)
+                    .findFirst());
   }
 
-  private @Nullable Map<String, String> titles;
+  private @Nullable Map<String, List<String>> titles;
 
-  private synchronized Map<String, String> titles() {
+  private synchronized Map<String, List<String>> titles() {
     if (titles == null) {
       titles = new HashMap<>();
       for (Piece row :
@@ -188,7 +201,9 @@ public final class SuiteText {
         Optional<String> literal =
             row.tokens().code().lines().filter(it -> it.matches("\".+\"")).findFirst();
         if (literal.isPresent() && testOfRow(row).isPresent()) {
-          titles.put(literal.get().replaceAll("^\"|\"$|\\\\", ""), testOfRow(row).get());
+          titles
+              .computeIfAbsent(literal.get().replaceAll("^\"|\"$|\\\\", ""), _ -> new ArrayList<>())
+              .add(testOfRow(row).get());
         }
       }
     }

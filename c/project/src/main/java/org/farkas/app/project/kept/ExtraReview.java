@@ -68,7 +68,7 @@ final class ExtraReview {
       return;
     }
     for (TestOutcome each : outcome.failures()) {
-      String test = text.titled(each.title()).orElse(each.title());
+      String test = outcome.testOf(each, text).orElse(each.title());
       problems.put(
           test,
           new Change(
@@ -80,7 +80,7 @@ final class ExtraReview {
     List<String> passed =
         outcome.tests().stream()
             .filter(TestOutcome::passed)
-            .flatMap(it -> text.titled(it.title()).stream())
+            .flatMap(it -> outcome.testOf(it, text).stream())
             .filter(it -> !problems.containsKey(it))
             .distinct()
             .toList();

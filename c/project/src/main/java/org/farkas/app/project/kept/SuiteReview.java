@@ -278,7 +278,7 @@ final class SuiteReview {
   private void classify(CommittedSuite.Outcome outcome, Optional<SuiteCoverage> coverage) {
     hasRun = true;
     for (TestOutcome each : outcome.failures()) {
-      String test = text().titled(each.title()).orElse(each.title());
+      String test = outcome.testOf(each, text()).orElse(each.title());
       problems.put(
           test,
           new Change(
@@ -290,7 +290,7 @@ final class SuiteReview {
     List<String> passed =
         outcome.tests().stream()
             .filter(TestOutcome::passed)
-            .flatMap(it -> text().titled(it.title()).stream())
+            .flatMap(it -> outcome.testOf(it, text()).stream())
             .filter(it -> !problems.containsKey(it))
             .distinct()
             .toList();

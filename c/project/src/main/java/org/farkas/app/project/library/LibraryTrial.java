@@ -146,7 +146,7 @@ final class LibraryTrial {
                   text.testOf(piece)
                       .ifPresent(it -> result.notBuilt.put(it, "does not build: " + error)));
       for (TestOutcome each : outcome.tests()) {
-        Optional<String> test = text.titled(each.title());
+        Optional<String> test = outcome.testOf(each, text);
         if (each.passed()) {
           test.ifPresent(
               it -> result.slots.put(it, slots.getOrDefault(names.indexOf(it) + 1, new BitSet())));
