@@ -165,11 +165,12 @@ public final class SuiteUpdate {
                     || staying.containsKey(it)
                     || removed.contains(it)
                     || !review.text().tests().contains(it));
-    boolean showsFaults =
-        kept.isWritten() && !(printed.tests().isEmpty() && printed.findings().isEmpty());
+    PlannedRuns own = new PlannedRuns(found, printed);
+    PlannedRuns all = kept.isWritten() ? own.withFaultsOfOtherFunctions(kept, whole) : own;
+    boolean showsFaults = kept.isWritten() && !all.isEmpty();
     TriedSuite fresh =
         prints || showsFaults
-            ? printer.print(found, printed, others)
+            ? printer.print(all.found(), all.plan(), others)
             : new TriedSuite(
                 new Delivered(List.of(), Map.of(), Optional.empty()), Optional.empty());
     tried = fresh.tried();
@@ -326,14 +327,14 @@ public final class SuiteUpdate {
         .forEach(
             it ->
                 failures.put(
-                    tried.text().titled(it.title()).orElse(""), CommittedSuite.explanation(it)));
+                    outcome.testOf(it, tried.text()).orElse(""), CommittedSuite.explanation(it)));
     if (!outcome.passed()) {
       return failures.isEmpty() ? Map.of("", outcome.problem()) : failures;
     }
     Set<String> passed =
         outcome.tests().stream()
             .filter(TestOutcome::passed)
-            .flatMap(it -> tried.text().titled(it.title()).stream())
+            .flatMap(it -> outcome.testOf(it, tried.text()).stream())
             .collect(Collectors.toSet());
     added.keySet().stream()
         .filter(it -> !passed.contains(it))
