@@ -19,6 +19,7 @@ import org.farkas.search.UnknownBytes;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.confirm.Faults;
 import org.farkas.search.confirm.RunComparison;
+import org.farkas.testcase.FailedCheck;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.OracleBinding;
@@ -153,6 +154,13 @@ final class RunEnds {
                 "the native run differs from the predicted path at event "
                     + checked.run().trace().commonPrefix(state.trace())));
       }
+    }
+    Optional<FailedCheck> failed =
+        checked.run().failedCheck().filter(it -> checked.agrees() && it.isOfCode(checked.inputs()));
+    if (failed.isPresent()) {
+      SourceSpan where = failed.get().where(task.source()).orElse(task.function().where());
+      fault(path, state, Faults.REPORTED, where);
+      return;
     }
     boolean isNew = account.isNew(path);
     FoundPath found =
