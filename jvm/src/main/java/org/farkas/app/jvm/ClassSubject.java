@@ -64,7 +64,8 @@ final class ClassSubject {
   private static final long MIN_MUTANT_TRIAL_MILLIS = 30_000;
 
   private static final OpenReason SUITE_KEPT =
-      new OpenReason.NotTried("the stored suite is kept; --accept searches again")
+      new OpenReason.NotTried(
+              "the stored suite is kept until its failing tests are accepted or fixed")
           .withRemedy(Remedy.Kind.ACCEPT);
 
   private static final OpenReason SEARCHED_BEFORE =

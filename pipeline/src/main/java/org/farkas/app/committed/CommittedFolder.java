@@ -88,6 +88,7 @@ public record CommittedFolder(Path out) {
       !/tests/*.[ch]
       !/tests/*.cpp
       # Made again by each run
+      /build.log
       /tests/findings_*
       /tests/board/
       /tests/board_*/

@@ -186,7 +186,7 @@ public final class Options {
                   + " everything.");
   public static final Option<Boolean> FORCE =
       toggle("force", COMMITTED, PROJECT, SAME_RESULTS)
-          .help("Overwrite result files even if they were edited by hand.");
+          .help("Overwrite generated files, and so discard your edits of tests.");
 
   public static final Option<String> FORMAT =
       text("format", "NAMES", REPORTS, WHOLE_LIST, PROJECT, SAME_RESULTS)

@@ -176,7 +176,7 @@ final class BuildWorkspace implements AutoCloseable {
     List<String> lines =
         last.output()
             .lines()
-            .dropWhile(line -> !ERROR.matcher(line).find())
+            .dropWhile(line -> !ERROR.matcher(line).find() || line.contains(": warning: "))
             .map(String::strip)
             .filter(line -> !line.isEmpty())
             .toList();
