@@ -430,7 +430,11 @@ public final class Summary {
     List<Report.TestEntry> told =
         report.tests().stream()
             .filter(
-                test -> test.remark().isPresent() && !test.instrumented() && !test.faultsInSuite())
+                test ->
+                    test.remark()
+                        .filter(
+                            it -> it instanceof Remark.LeftOut || it instanceof Remark.NotCompared)
+                        .isPresent())
             .sorted(Comparator.comparing(test -> test.remark().get() instanceof Remark.NotCompared))
             .toList();
     if (told.isEmpty()) {
