@@ -7,6 +7,7 @@ import org.farkas.app.committed.StoredOptions;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.Shell;
+import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.frontend.clang.driver.HarmlessFlags;
 import org.farkas.job.options.Values;
@@ -32,7 +33,7 @@ final class StoredFlags {
       return List.of();
     }
     List<String> flags = FlagPaths.rebased(stored.kept().flags(), stored.out(), Path.of(""));
-    for (Language language : Language.values()) {
+    for (Language language : ClangFlags.languagesFor(flags)) {
       HarmlessFlags.firstOther(flags.stream().filter(language::takesFlag).toList(), language)
           .ifPresent(
               flag -> {

@@ -2,6 +2,7 @@ package org.farkas.frontend.clang.driver;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -214,6 +215,13 @@ public record ClangFlags(
     return DROPPED.matcher(flag).matches()
         || flag.startsWith(TargetModel.FLAG)
         || NotModelled.isMark(flag);
+  }
+
+  /** The languages whose files can be read with some flags. {@code -x c++} rules out C. */
+  public static List<Language> languagesFor(List<String> flags) {
+    return flags.contains("-xc++") || Collections.indexOfSubList(flags, List.of("-x", "c++")) >= 0
+        ? List.of(Language.CPP)
+        : List.of(Language.values());
   }
 
   /** Sorts the flags of a C++ file. Compilers differ in their default standard, so one is named. */
