@@ -264,7 +264,7 @@ class JavaCollaboratorsTest extends JavaFixture {
             }
             """);
 
-    assertThat(generateFor(source, "--budget", "2s")).as(said()).isEqualTo(ZERO_WITH_GAPS);
+    assertThat(generateFor(source, "--budget", "2s")).as(said()).isOne();
 
     assertThat(Files.readString(results().resolve("Dunning/result.json")))
         .contains(
