@@ -88,7 +88,6 @@ public record CommittedFolder(Path out) {
       !/tests/*.[ch]
       !/tests/*.cpp
       # Made again by each run
-      /build.log
       /tests/findings_*
       /tests/board/
       /tests/board_*/
@@ -96,6 +95,8 @@ public record CommittedFolder(Path out) {
       /tests/build/
       /tests/obj/
       """;
+
+  private static final String BUILD_LOG = "build.log";
 
   private static final String BOARDS_IN_USE =
       """
@@ -291,6 +292,10 @@ public record CommittedFolder(Path out) {
       }
       append(IGNORE, IGNORED);
       append(IGNORE, language == Option.Language.JAVA ? IGNORED_FOR_JAVA : IGNORED_FOR_C);
+      // The user may have a log of that name, which Git must keep.
+      if (Files.exists(out.resolve(BUILD_LOG)) && folder.mayWrite(BUILD_LOG)) {
+        append(IGNORE, "# The output of a failed build\n/" + BUILD_LOG + "\n");
+      }
     }
     Settings kept =
         configuration
