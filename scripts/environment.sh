@@ -123,6 +123,8 @@ if few_processors; then
   # Code that runs only a few hundred times is quicker to interpret than to compile.
   java_options+=(-XX:Tier3InvocationThreshold=600 -XX:Tier3MinInvocationThreshold=300)
   java_options+=(-XX:Tier3CompileThreshold=3500)
+  # Java would compile all that was hot when the start cache was made. A short run needs little of it.
+  java_options+=(-XX:-AOTReplayTraining)
 fi
 
 # Large pages save most page faults of a short run. Java warns where the kernel has none.

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.app.c.WarmUp;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.committed.RecordFile;
 import org.farkas.app.config.RunConfiguration;
@@ -45,7 +46,7 @@ record ProjectCommand(Session session, CRunOptions options) {
                   + " finds no other file to link: name the folder instead of the file, or use"
                   + " --with");
     }
-    return project();
+    return options.choosesFunctions() ? WarmUp.during(this::project) : project();
   }
 
   /** Refuses bad options before a module is searched, so that its stored suite is kept. */
@@ -97,7 +98,10 @@ record ProjectCommand(Session session, CRunOptions options) {
         configuration.projectOptions(
             options.criterion(), SparkArguments.cluster(options.withChosenFunctions(), console));
     new OutputFolder(committed.out(), "", true).requireFitForProject();
-    committed.adviceToUntrack().filter(_ -> project.writesSuites()).ifPresent(console::note);
+    committed
+        .adviceToUntrack(Optional.of(options.path()))
+        .filter(_ -> project.writesSuites())
+        .ifPresent(console::note);
     ProjectJob.Outcome outcome;
     Optional<String> advice;
     try (CProject files =

@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.farkas.base.Background;
 import org.farkas.base.json.RecordJson;
+import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.replay.build.ReplayRuntime;
@@ -37,6 +38,7 @@ public final class WarmUp {
     var _ = LibraryModels.names();
     var _ = StoredJson.mapper();
     var _ = RecordJson.node(List.of());
+    var _ = SharedRuntimeStyle.header();
     CadicalSolver.loadLibrary();
     return ReplayRuntime.WRAPPED;
   }

@@ -291,7 +291,7 @@ public final class CProject implements Project, AutoCloseable {
   public ProjectJob.Outcome run(Budget whole) {
     nameModules();
     buildsBefore = furtherBuilds();
-    boolean isFirst = !functions.isEmpty() || modules.stream().anyMatch(CModule::mayWait);
+    boolean isFirst = modules.stream().anyMatch(CModule::mayWait);
     return isFirst ? WarmUp.during(() -> runModules(whole)) : runModules(whole);
   }
 
