@@ -134,10 +134,9 @@ class EndToEndTest extends CommandLineFixture {
     assertThat(required.findValuesAsText("message"))
         .anyMatch(
             message ->
-                message.startsWith(
-                        "must point to a large enough buffer: the code accesses more than")
+                message.startsWith("must point to a large enough buffer: the code needs more than")
                     || message.startsWith(
-                        "must point into an array, because the code accesses an element"));
+                        "must point into an array, because the code uses an address"));
   }
 
   @Test

@@ -259,10 +259,10 @@ public final class Faults {
     String message;
     if (assumption.kind() == Assumption.Kind.CAPACITY) {
       message =
-          "must point to a large enough buffer: the code accesses more than "
+          "must point to a large enough buffer: the code needs more than "
               + assumption.size().map(Assumption.Size::amount).orElse(assumption.detail());
     } else if (assumption.kind() == Assumption.Kind.OBJECT_START) {
-      message = "must point into an array, because the code accesses an element before it";
+      message = "must point into an array, because the code uses an address before it";
     } else {
       return false;
     }
