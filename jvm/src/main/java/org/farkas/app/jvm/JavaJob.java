@@ -72,7 +72,7 @@ public final class JavaJob {
     out.requireFitForProject();
     out.check();
     new CommittedFolder(options.out())
-        .adviceToUntrack()
+        .adviceToUntrack(input.path())
         .filter(_ -> project.writesSuites())
         .ifPresent(user::note);
     input.path().ifPresent(path -> user.status("", "building " + path));

@@ -283,18 +283,8 @@ public record CommittedFolder(Path out) {
               .map(it -> StoredScope.after(it.without(all.all(Options.FORGET), out), now, out))
               .orElse(now);
       folder.store(OutputFile.text(Manifest.OPTIONS_FILE, RecordJson.write(whole), false));
-      append(ATTRIBUTES.path(), new String(ATTRIBUTES.content(), StandardCharsets.UTF_8));
-      append(ATTRIBUTES.path(), MERGE_DRIVER);
-      if (language != Option.Language.JAVA
-          && ProjectFiles.entries(out.resolve("tests")).stream()
-              .anyMatch(it -> String.valueOf(it.getFileName()).matches("test_.*\\.h"))) {
-        append(ATTRIBUTES.path(), MERGE_OF_HEADERS);
-      }
-      append(IGNORE, IGNORED);
-      append(IGNORE, language == Option.Language.JAVA ? IGNORED_FOR_JAVA : IGNORED_FOR_C);
-      // The user may have a log of that name, which Git must keep.
-      if (Files.exists(out.resolve(BUILD_LOG)) && folder.mayWrite(BUILD_LOG)) {
-        append(IGNORE, "# The output of a failed build\n/" + BUILD_LOG + "\n");
+      if (!holds(path)) {
+        addRulesForGit(language);
       }
     }
     Settings kept =
@@ -325,6 +315,30 @@ public record CommittedFolder(Path out) {
             false));
   }
 
+  private void addRulesForGit(Option.Language language) {
+    append(ATTRIBUTES.path(), new String(ATTRIBUTES.content(), StandardCharsets.UTF_8));
+    append(ATTRIBUTES.path(), MERGE_DRIVER);
+    if (language != Option.Language.JAVA
+        && ProjectFiles.entries(out.resolve("tests")).stream()
+            .anyMatch(it -> String.valueOf(it.getFileName()).matches("test_.*\\.h"))) {
+      append(ATTRIBUTES.path(), MERGE_OF_HEADERS);
+    }
+    append(IGNORE, IGNORED);
+    append(IGNORE, language == Option.Language.JAVA ? IGNORED_FOR_JAVA : IGNORED_FOR_C);
+    // The user may have a log of that name, which Git must keep.
+    if (Files.exists(out.resolve(BUILD_LOG))
+        && new OutputFolder(out, "", true).mayWrite(BUILD_LOG)) {
+      append(IGNORE, "# The output of a failed build\n/" + BUILD_LOG + "\n");
+    }
+  }
+
+  /**
+   * A folder that holds the tested code is the user's. Rules there could hide their later files.
+   */
+  private boolean holds(Path tested) {
+    return ProjectFiles.real(tested).startsWith(ProjectFiles.real(out));
+  }
+
   /** Lets Git see the files for boards, if it ignores them. */
   public void trackBoards() {
     if (ProjectFiles.text(out.resolve(IGNORE), StandardCharsets.ISO_8859_1)
@@ -335,14 +349,18 @@ public record CommittedFolder(Path out) {
   }
 
   /** What to do about results that Git would track. Ask before a run writes the folder. */
-  public Optional<String> adviceToUntrack() {
-    if (!exists() && isForeign(IGNORE)) {
-      return Optional.of(
-          out.resolve(IGNORE)
-              + " is yours, so Farkas adds no rules to it. To commit only the suites, give --out a"
-              + " folder of its own.");
+  public Optional<String> adviceToUntrack(Optional<Path> tested) {
+    if (exists()) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    String remedy = " To commit only the suites, give --out a folder of its own.";
+    if (tested.filter(this::holds).isPresent()) {
+      return Optional.of(
+          "The output folder holds your code, so Farkas adds no rules for Git to it." + remedy);
+    }
+    return isForeign(IGNORE)
+        ? Optional.of(out.resolve(IGNORE) + " is yours, so Farkas adds no rules to it." + remedy)
+        : Optional.empty();
   }
 
   /** A block is known by its first line, so the team may edit the others. */
