@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.jvm.JavaInput;
 import org.farkas.app.jvm.JavaJob;
+import org.farkas.app.jvm.builds.BuildTool;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
@@ -45,6 +46,9 @@ final class JavaCommand {
         JavaJob.generate(input, configuration, cluster, console, session.budget());
     if (result.detailed()) {
       console.print(ProjectSummary.afterDetails(result.outcome().report(), console.style()));
+      if (!settings.get(Options.INSTALL) && input.path().flatMap(BuildTool::of).isPresent()) {
+        console.print("\nTo run the tests in your build, repeat the command with --install.\n");
+      }
     } else {
       printSummary(result.outcome(), settings.get(Options.OUT), startNanos);
     }
