@@ -89,7 +89,7 @@ class JavaHarmTest extends CommandLineFixture {
             "--exclude=Eraser",
             "--exclude=Loader");
     softly.assertThat(takeChanged()).as("changed by generate --install").isEmpty();
-    softly.assertThat(code).as(said()).isIn(ZERO_WITH_GAPS, 1);
+    softly.assertThat(code).as(said()).isEqualTo(ZERO_WITH_GAPS);
     softly
         .assertThat(installedTests())
         .contains(library.harmlessCalls.stream().map(it -> "assertEquals(7, " + it).toList());
