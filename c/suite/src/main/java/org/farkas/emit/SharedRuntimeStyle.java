@@ -1,5 +1,6 @@
 package org.farkas.emit;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,8 +64,8 @@ public final class SharedRuntimeStyle extends PlainStyle {
   }
 
   private static boolean fits(String text, EmissionRequest request) {
-    return OwnNames.resolve(LibraryDeclarations.apart(text, request), request.words().all())
-        .equals(OwnNames.resolve(text, Set.of()));
+    return Collections.disjoint(request.words().all(), OwnNames.in(text))
+        && LibraryDeclarations.apart(text, request).equals(text);
   }
 
   /** The contents of {@link #HEADER}. */

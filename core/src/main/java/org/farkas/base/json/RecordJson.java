@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import org.farkas.base.Background;
 import org.jspecify.annotations.NullMarked;
 
 /** Stores records of plain values as JSON. */
@@ -37,6 +39,11 @@ public final class RecordJson {
           .build();
 
   private RecordJson() {}
+
+  /** Inspects record classes in another thread, which makes their first writing much quicker. */
+  public static void prepareToWrite(List<Class<? extends Record>> types) {
+    var _ = Background.start("JSON writers", () -> types.stream().map(JSON::writerFor).toList());
+  }
 
   public static String write(Record value) {
     return JsonText.of(json -> JSON.writeValue(json, value));

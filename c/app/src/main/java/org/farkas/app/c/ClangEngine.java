@@ -279,11 +279,11 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public void prepare() {
     if (request.entries().units().isEmpty() || source().conditions().size() < MANY_CONDITIONS) {
-      built();
+      WarmUp.duringBuild(this::built);
       return;
     }
     try (Background<?> _ = Background.start("build of the fuzzer", this::buildForSearches)) {
-      built();
+      WarmUp.duringBuild(this::built);
     }
   }
 

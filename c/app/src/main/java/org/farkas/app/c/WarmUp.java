@@ -13,33 +13,50 @@ import org.farkas.replay.store.StoredJson;
 import org.farkas.solve.sat.CadicalSolver;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Loads what nearly every run needs later, while the first file is prepared and waits for clang.
- */
+/** Loads what nearly every run needs later, while the first file waits for compilers. */
 @NullMarked
 public final class WarmUp {
-  private static final AtomicBoolean STARTED = new AtomicBoolean();
+  private static final AtomicBoolean FRONT_END_STARTED = new AtomicBoolean();
+  private static final AtomicBoolean SOLVER_STARTED = new AtomicBoolean();
 
   private WarmUp() {}
 
-  /** Does some work. A failure to load is ignored here; it shows again at the first real use. */
+  /** Does work that reads a file. */
   public static <T> T during(Supplier<T> work) {
-    if (STARTED.getAndSet(true)) {
+    return beside(FRONT_END_STARTED, WarmUp::load, work);
+  }
+
+  /**
+   * Does work that builds a program. The solver loads only now, because reading needs both
+   * processors.
+   */
+  static <T> T duringBuild(Supplier<T> work) {
+    return beside(SOLVER_STARTED, CadicalSolver::loadLibrary, work);
+  }
+
+  /** A failure to load is ignored here; it shows again at the first real use. */
+  private static <T> T beside(AtomicBoolean started, Runnable load, Supplier<T> work) {
+    if (started.getAndSet(true)) {
       return work.get();
     }
-    try (Background<?> _ = Background.start("warm-up", WarmUp::load)) {
+    Supplier<Boolean> loading =
+        () -> {
+          load.run();
+          return true;
+        };
+    try (Background<?> _ = Background.start("warm-up", loading)) {
       return work.get();
     }
   }
 
-  private static Object load() {
+  /** The order is that of their first use. */
+  private static void load() {
+    var _ = RecordJson.node(List.of());
     var _ = ClangTools.unpacked();
     ClangTools.loadLibraries();
     var _ = LibraryModels.names();
     var _ = StoredJson.mapper();
-    var _ = RecordJson.node(List.of());
     var _ = SharedRuntimeStyle.header();
-    CadicalSolver.loadLibrary();
-    return ReplayRuntime.WRAPPED;
+    var _ = ReplayRuntime.WRAPPED;
   }
 }

@@ -111,6 +111,9 @@ public final class SourceInclude {
    * follows, which is written in names as they are behind all macros.
    */
   private static void ownWords(EmissionRequest request, String behind, CodeText out) {
+    if (request.words().macros().isEmpty()) {
+      return;
+    }
     SortedSet<String> hidden = new TreeSet<>(KEYWORDS);
     hidden.addAll(WordsOfText.of(behind));
     hidden.removeIf(word -> STANDARD.matcher(word).matches());

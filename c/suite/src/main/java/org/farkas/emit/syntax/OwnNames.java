@@ -3,6 +3,7 @@ package org.farkas.emit.syntax;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Names of what an emitted file brings along, such as {@code expect_int}. While the text is being
@@ -37,6 +38,11 @@ public final class OwnNames {
   /** Whether a text begins with an own name. */
   public static boolean first(String text) {
     return text.startsWith(MARK);
+  }
+
+  /** The marked names of a text. */
+  public static Set<String> in(String text) {
+    return MARKED.matcher(text).results().map(it -> it.group(1)).collect(Collectors.toSet());
   }
 
   /** The text without marks, its own names different from all words of the source. */

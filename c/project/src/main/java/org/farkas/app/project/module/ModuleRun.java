@@ -15,12 +15,16 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.committed.LastRun;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.function.Stage;
 import org.farkas.app.project.kept.JudgedSuite;
 import org.farkas.app.project.kept.KeptSuite;
 import org.farkas.app.project.kept.RecordUpdate;
 import org.farkas.app.project.kept.SuiteUpdate;
+import org.farkas.app.project.scope.ModuleScope;
+import org.farkas.app.project.store.FunctionState;
+import org.farkas.app.project.store.ModuleHeader;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
@@ -66,6 +70,16 @@ public final class ModuleRun {
 
   private static final double SHRINKING_PART = 0.4;
   private static final double STRENGTHENING_PART = 0.5;
+
+  /** What a run writes at its end, when nothing else is left to do beside it. */
+  private static final List<Class<? extends Record>> STORED_TYPES =
+      List.of(
+          FunctionState.class,
+          ModuleHeader.class,
+          Outline.class,
+          ModuleScope.class,
+          ModuleState.class,
+          LastRun.class);
 
   private final OpenModule module;
   private final ProjectOptions options;
@@ -277,6 +291,7 @@ public final class ModuleRun {
       builds.makeForSearches();
     }
     time.allow(functionsToSearch(all));
+    RecordJson.prepareToWrite(STORED_TYPES);
   }
 
   private void deliver(List<FunctionSearch> all) {
