@@ -81,9 +81,6 @@ public final class Upgrade {
       return command.apply(path);
     }
     try (FolderCopy copy = new FolderCopy(out, isSubfolder)) {
-      user.note(
-          "%s has an older format, so Farkas reads a converted copy; farkas generate converts the folder itself"
-              .formatted(out));
       copied.accept(copy.path(), out);
       convert(new OldFolder(copy.path(), true, user, budget));
       Path part = copy.path().resolve(ProjectFiles.real(out).relativize(ProjectFiles.real(path)));
