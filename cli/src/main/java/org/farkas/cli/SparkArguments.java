@@ -17,6 +17,7 @@ import org.farkas.app.campaign.SparkOptions;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.UserInterface;
+import org.farkas.job.existing.ExistingOptions;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;
@@ -59,6 +60,7 @@ final class SparkArguments {
     }
     SparkOptions options =
         settings.convert(each -> new SparkOptions(master(each), properties(each)));
+    var _ = ExistingOptions.of(settings); // installing Spark would not help with a bad option
     SparkDriver.requireInstalled();
     Optional<Path> yaml = configuration.file().map(each -> inRealFolder(each.file()));
     Path out = ProjectFiles.real(settings.get(Options.OUT));

@@ -98,7 +98,7 @@ class CampaignTest extends ProjectFixture {
     }
 
     assertThat(said)
-        .startsWith("exit 5")
+        .startsWith("gaps and exit 5")
         .contains("src/crash.c: error: its task crashed in every attempt: signal 9 [task-crashed]")
         .doesNotContain("authentication is off");
     assertThat(output().resolve("report/index.html")).exists();
@@ -243,16 +243,16 @@ class CampaignTest extends ProjectFixture {
     String said = output(campaign + "'local[1]' --verbose");
 
     assertThat(said)
-        .startsWith("exit 2")
+        .startsWith("gaps and exit 2")
         .contains("src/wrong.c:1:26: error: use of undeclared identifier 'missing'");
     assertThat(searched()).containsExactly("twice", "a", "b", "c");
     // Only the first file, and those that fail on the executor, are compiled here.
     assertThat(said).containsPattern("clang.*src/c\\.c").doesNotContainPattern("clang.*src/b\\.c");
     // The files without a result do not start Spark.
     assertThat(output(campaign + "spark://127.0.0.1:1"))
-        .startsWith("exit 2")
+        .startsWith("gaps and exit 2")
         .doesNotContain("Spark");
-    assertEqualToALocalRun(said, "exit 2");
+    assertEqualToALocalRun(said, "gaps and exit 2");
   }
 
   @Test

@@ -142,6 +142,16 @@ public class EvidenceTest extends ReportFixture {
   void theProofsOfCppAreChecked() throws IOException {
     copy(PROJECTS);
 
+    // The stored certificate is too old for the checker, so the target must be proved again.
+    assertThat(evidence("out/cpp")).contains("neither covered, infeasible nor justified: 1");
+    int code =
+        farkas(
+            "generate",
+            root().resolve("cpp").toString(),
+            "--out=" + root().resolve("out/cpp"),
+            "--budget=2s");
+    assertThat(code).as(said()).isZero();
+
     assertThat(evidence("out/cpp")).contains("confirmed 1 of 1", "gauge.cpp");
   }
 
@@ -153,10 +163,11 @@ public class EvidenceTest extends ReportFixture {
     assertThat(evidence("out/pump_step", "--no-certify"))
         .containsPattern("pump.h \\p{XDigit}{64} unchanged");
 
+    // Such a folder has no results in today's format, so each report runs its tests first.
     file("pump.h", text("pump.h") + "\n");
     assertThat(evidence("out/pump_step", "--no-certify"))
-        .contains("pump.c: A header or a linked file has changed since it was tested.")
-        .doesNotContain("pump.h");
+        .contains("pump.h %s unchanged".formatted(ContentHash.ofFile(root().resolve("pump.h"))));
+    assertThat(said()).contains("farkas check runs first");
   }
 
   @Test
