@@ -23,6 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.committed.text.SuiteMerge;
@@ -138,7 +139,8 @@ final class LibraryRun {
             it -> it.findings().addAll(new LibraryFaults(library).confirm(faults)),
             it ->
                 library instanceof CLibrary ofC
-                    && new ReachedStates(ofC, trial.plainObjects).record(added, slots, it.calls())),
+                    && new ReachedStates(ofC, trial.plainObjects)
+                        .record(newTests(seeds), slots, it.calls())),
         task -> optional(task, credit));
     slots.keySet().forEach(into::pass);
     changes.stream()
@@ -170,6 +172,23 @@ final class LibraryRun {
         undeliveredTests,
         changes,
         blockingType);
+  }
+
+  /**
+   * The tests whose states no search of a function has had yet. A first run that was killed has
+   * left a suite but no stored options, and some of its files have not been searched.
+   */
+  private Map<String, LibraryTest> newTests(LibrarySeeds seeds) throws IOException {
+    if (stored.isEmpty()
+        || !context.options().writesSuites()
+        || new CommittedFolder(context.options().out()).exists()) {
+      return added;
+    }
+    Map<String, LibraryTest> all = new HashMap<>(added);
+    record
+        .replayed(slots.keySet(), seeds)
+        .forEach((title, test) -> all.putIfAbsent("test_" + title, test));
+    return all;
   }
 
   private void remove(Set<String> tests) {
