@@ -73,9 +73,9 @@ public final class TestCompTasks {
     }
     String text =
         ("`benchmarks/benchmark testcomp` with a budget of %d s. The first table has the mean share"
-             + " of gcov's branches that the tests take, and the second one their number.\n\n"
-             + "%s\n"
-             + "%s")
+                + " of gcov's branches that the tests take, and the second one their number.\n\n"
+                + "%s\n"
+                + "%s")
             .formatted(seconds, summary(byCategory), rows);
     System.out.println(text);
   }
