@@ -51,6 +51,7 @@ public final class ReplayRuntime {
           "fuzzer.h",
           "container.h",
           "refusals.h",
+          "folder.h",
           "child.h",
           "library.h",
           "heap.h",

@@ -5,13 +5,19 @@
  * kernels have no Landlock, so the filter alone must deny files, sockets and signals to others.
  * Landlock is a second barrier: it takes away every file (an empty rule set), TCP from version 4,
  * and signals to processes outside from version 6.
- * Nothing is writable, so no test leaves anything behind for the next.
+ * Nothing is writable, so no test leaves anything behind for the next. Only a library suite may
+ * have a folder (folder.h).
  */
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 
 static int farkas_landlock_rules = -1; /* descriptor of the rule set */
 static long farkas_landlock_version;   /* whose features the rule set has; 0 for none */
+
+#ifdef FARKAS_CONTAINER_FOR_TRIALS
+/* The absolute path of the folder in which the program may write; empty if it has none. */
+static char farkas_folder[4096];
+#endif
 
 /* As the kernel's landlock.h; older headers lack the later members. */
 struct farkas_landlock_attributes {
@@ -120,7 +126,9 @@ enum {
   farkas_path_count = sizeof farkas_path_calls / sizeof *farkas_path_calls,
   farkas_allowed_count = sizeof farkas_allowed_calls / sizeof *farkas_allowed_calls,
   farkas_self_count = sizeof farkas_self_calls / sizeof *farkas_self_calls,
+  farkas_gate_capacity = 200 + farkas_allowed_count * 2, /* for folder.h */
   farkas_filter_capacity = 56 + farkas_allowed_count * 4 + farkas_path_count * 2 + farkas_self_count * 7
+      + farkas_gate_capacity
 };
 
 static struct sock_filter farkas_filter[farkas_filter_capacity];
@@ -176,13 +184,14 @@ static void farkas_filter_case(uint32_t call, unsigned argument, uint32_t value,
 }
 
 /* The owner of a descriptor gets its SIGIO, and may be any process. */
-static void farkas_filter_refuse_owners(uint32_t fcntl_call) {
-  farkas_filter_case(fcntl_call, 1, 8 /* F_SETOWN */, farkas_refuse);
-  farkas_filter_case(fcntl_call, 1, 15 /* F_SETOWN_EX */, farkas_refuse);
+static void farkas_filter_refuse_owners(uint32_t fcntl_call, uint32_t answer) {
+  farkas_filter_case(fcntl_call, 1, 8 /* F_SETOWN */, answer);
+  farkas_filter_case(fcntl_call, 1, 15 /* F_SETOWN_EX */, answer);
 }
 
 #ifdef FARKAS_CONTAINER_FOR_TRIALS
 static void farkas_handle_traps(void);
+static void farkas_filter_gate(void);
 
 /*
  * abort() and raise() call tgkill, also in children of the test program, whose numbers the filter
@@ -227,11 +236,12 @@ static void farkas_filter_build(void) {
   farkas_filter_add(farkas_equal, 435 /* clone3 */, 0, 1);
   farkas_filter_add(farkas_give, SECCOMP_RET_ERRNO | 38 /* ENOSYS */, 0, 0);
   farkas_filter_signals_of_children(farkas_landlock_version >= 6);
+  farkas_filter_gate();
 #endif
 #ifdef FARKAS_CONTAINER_FOR_FRAMEWORKS
-  farkas_filter_refuse_owners(__NR_fcntl);
+  farkas_filter_refuse_owners(__NR_fcntl, farkas_refuse);
 #ifdef __NR_fcntl64
-  farkas_filter_refuse_owners(__NR_fcntl64);
+  farkas_filter_refuse_owners(__NR_fcntl64, farkas_refuse);
 #endif
 #endif
   for (unsigned i = 0; i < farkas_path_count && farkas_refuse != SECCOMP_RET_TRAP; i++) {
@@ -291,6 +301,7 @@ static int farkas_container_enter(uint64_t cpu_seconds) {
 #ifdef FARKAS_CONTAINER_FOR_TRIALS
     if ((stands & farkas_container_landlock) == 0) {
       farkas_landlock_version = 0;
+      farkas_folder[0] = 0;
     }
     farkas_filter_build(); /* only now, because it depends on what Landlock denies */
 #endif

@@ -144,6 +144,9 @@ static void farkas_append(struct farkas_line *line, const char *text) {
 static void farkas_report(const char *kind, const char *detail) {
   int all = farkas_call0(__NR_getpid) == farkas_first_process || farkas_after(kind, "starts") != NULL;
   struct farkas_line line;
+  if (farkas_reports_refusals == NULL) {
+    return;
+  }
   line.length = 0;
   line.text[line.length++] = '\n';
   farkas_append(&line, all ? "@refused program " : "@refused test ");
@@ -186,7 +189,7 @@ static long farkas_judge_open(const char *path, long flags) {
     return -farkas_enoent;
   }
   farkas_judge_path(path, (flags & farkas_open_for_writing) != 0);
-  int creates = (flags & farkas_open_creating) != 0 && path != NULL && *path != 0;
+  int creates = farkas_reports_refusals != NULL && (flags & farkas_open_creating) != 0 && path != NULL && *path != 0;
   return creates && !farkas_contains(path, "/") ? farkas_call1(__NR_dup, farkas_own_file) : -farkas_enoent;
 }
 

@@ -17,6 +17,7 @@ static uint64_t farkas_address_space = UINT64_C(2) << 30;
 
 #include "container.h"
 #include "refusals.h"
+#include "folder.h"
 
 extern int __sigaction(int, const struct sigaction *, struct sigaction *); /* sigaction may be a stub */
 
@@ -52,15 +53,22 @@ static void farkas_on_trap(int signal, siginfo_t *call, void *context) {
   greg_t *registers = interrupted->uc_mcontext.gregs;
 #ifdef __x86_64__
   greg_t *result = &registers[REG_RAX];
-  long arguments[] = {registers[REG_RDI], registers[REG_RSI], registers[REG_RDX], registers[REG_R10]};
+  long arguments[] = {registers[REG_RDI], registers[REG_RSI], registers[REG_RDX], registers[REG_R10],
+      registers[REG_R8], registers[REG_R9]};
 #else
   greg_t *result = &registers[REG_EAX];
   long arguments[] = {registers[REG_EBX], registers[REG_ECX], registers[REG_EDX], registers[REG_ESI]};
 #endif
+  long made;
+  const char *outside;
   if (call->si_code != 1 /* SYS_SECCOMP */) {
     farkas_exit(128 + signal); /* the program has raised SIGSYS itself */
   }
-  if (call->si_syscall == __NR_tgkill) {
+  if (farkas_watch_call != NULL && call->si_syscall != __NR_rt_sigprocmask) {
+    *result = farkas_watch_call(call->si_syscall, arguments);
+  } else if (farkas_call_in_folder(call->si_syscall, arguments, &made, &outside)) {
+    *result = made;
+  } else if (call->si_syscall == __NR_tgkill) {
     *result = (int)arguments[0] == farkas_call0(__NR_getpid)
         ? farkas_signal_thread((int)arguments[1], (int)arguments[2])
         : -farkas_eperm;
@@ -80,9 +88,12 @@ static void farkas_handle_traps(void) {
 static void farkas_enter(void) {
   if (farkas_reports_refusals != NULL) {
     farkas_prepare_reports();
+  }
+  if (farkas_reports_refusals != NULL || farkas_uses_gate()) {
     farkas_refuse = SECCOMP_RET_TRAP;
   }
   farkas_landlock_prepare();
+  farkas_prepare_folder();
   if ((farkas_container_enter(60) & farkas_container_seccomp) == 0) {
     static const char message[] = "farkas: no container\n";
     farkas_call3(__NR_write, 2, message, sizeof message - 1);

@@ -8,6 +8,8 @@
 
 extern void *fdopen(int file, const char *mode);
 extern int *__errno_location(void);
+extern int mkostemp(char *name, int flags);
+extern void *_IO_fopen(const char *name, const char *mode); /* the C library's fopen */
 
 static char farkas_temporary_name[256];
 static int farkas_temporary_file = -1;
@@ -19,6 +21,9 @@ int mkstemp(char *name) {
     /* As in a delivered suite, the name becomes one in the current folder. */
     name[0] = '.';
     name[in_tmp - name - 1] = '-';
+  }
+  if (farkas_has_folder()) {
+    return mkostemp(name, 0);
   }
   if (farkas_reports_refusals != NULL) {
     farkas_judge_path(name, 1);
@@ -84,6 +89,9 @@ static void *farkas_open_other(const char *name, const char *mode) {
  * test has made in memory can be read. The library search has its own fopen.
  */
 __attribute__((weak)) void *fopen(const char *name, const char *mode) {
+  if (farkas_has_folder()) {
+    return _IO_fopen(name, mode);
+  }
   int own = farkas_descriptor_in(name);
   if (own > 2 && mode[0] == 'r' && farkas_call3(__NR_lseek, own, 0, 0) == 0) {
     return fdopen(farkas_copy_of(own), mode);
