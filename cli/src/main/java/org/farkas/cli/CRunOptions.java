@@ -2,6 +2,7 @@ package org.farkas.cli;
 
 import static org.farkas.job.options.Values.bad;
 
+import org.farkas.library.engine.FaultSite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -169,7 +170,8 @@ record CRunOptions(
                     libraryMode(settings),
                     settings.all(Options.FIXTURES).stream()
                         .map(LibraryOptions.Fixture::parse)
-                        .toList()));
+                        .toList(),
+                    settings.all(Options.TOLERATE).stream().map(FaultSite::parse).toList()));
   }
 
   private LibraryOptions.Mode libraryMode(Settings settings) {

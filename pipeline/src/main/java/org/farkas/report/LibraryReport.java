@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * @param undeliveredTests how many new tests were lost or withheld in their trial
  * @param blockingType of the types that the search could not build, the one that blocks the most
  *     open targets; may be empty
+ * @param funnel where this run's search has lost its calls
  */
 @NullMarked
 public record LibraryReport(
@@ -18,7 +19,8 @@ public record LibraryReport(
     List<String> passed,
     int undeliveredTests,
     List<ModuleReport.Change> changes,
-    String blockingType) {
+    String blockingType,
+    LibraryFunnel funnel) {
   /** Stands for the results of such a suite in a stored run; they are in those of the modules. */
   public static final String FOLDER = "tests";
 }

@@ -36,6 +36,7 @@ import org.jspecify.annotations.NullMarked;
  * @param support definitions that the tests use
  * @param resets statements that run before each test
  * @param others the files that it is linked with
+ * @param libraries the linker's flags for libraries beside the usual ones
  */
 @NullMarked
 public record LinkedSuite(
@@ -45,7 +46,8 @@ public record LinkedSuite(
     String support,
     List<String> resets,
     List<OtherFile> others,
-    List<String> flags) {
+    List<String> flags,
+    List<String> libraries) {
   private String head(String program, boolean findings) {
     return findings
         ?
@@ -89,6 +91,7 @@ public record LinkedSuite(
           inputs.add(program + inputs.size() + ".o");
           commands.add(start + words(flags, own, paths) + " -r -nostdlib -o " + inputs.getLast());
         });
+    inputs.addAll(libraries);
     commands.add(start + words(flags, inputs, List.of(Confinement.OBJECT, "-lm", "-o", program)));
     return String.join("\n *   ", commands);
   }

@@ -272,6 +272,11 @@ public final class Options {
   public static final Option<String> FIXTURES =
       text("fixtures", "FILE:FUNCTION", INPUTS, LIST, PROJECT, SAME_RESULTS)
           .help("Let tests get an object from a function of yours (repeatable).");
+  public static final Option<String> TOLERATE =
+      text("tolerate", "KIND:FILE:LINE", INPUTS, LIST, PROJECT, C, NOT_CPP, SAME_RESULTS)
+          .help(
+              "Let library tests pass a fault, and count what they cover after it (repeatable).",
+              "The summary names the fault that blocks most. The line and the file are optional.");
   public static final Option<String> SETUP =
       text("setup", "FUNCTION", INPUTS, C, NOT_CPP)
           .help(

@@ -1,5 +1,7 @@
 package org.farkas.report.console;
 
+import org.farkas.report.LibraryFunnel;
+import java.util.Comparator;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -147,15 +149,35 @@ public final class ProjectSummary {
                       "library test"),
                   ShortList.of(suites, 1)));
     }
-    report.libraries().stream()
-        .map(LibraryReport::blockingType)
-        .filter(it -> !it.isEmpty())
-        .findFirst()
+    funnel(report.libraries().stream().map(LibraryReport::funnel).toList());
+  }
+
+  private void funnel(List<LibraryFunnel> funnels) {
+    List<LibraryFunnel.Function> functions =
+        funnels.stream().flatMap(it -> it.functions().stream()).toList();
+    long called =
+        functions.stream()
+            .filter(it -> it.outcome().equals(LibraryFunnel.Function.SUCCEEDED))
+            .count();
+    if (called < functions.size()) {
+      line(
+          "Library tests call %d of %s successfully; project.json says why not the others"
+              .formatted(called, Phrases.count(functions.size(), "public function")));
+    }
+    funnels.stream()
+        .flatMap(it -> it.losses().stream())
+        .filter(it -> it.targets() > 0)
+        .max(Comparator.comparingInt(LibraryFunnel.Loss::targets))
         .ifPresent(
-            it ->
-                line(
-                    "No library test could build a '%s'; name a function that does under fixtures:"
-                        .formatted(it)));
+            it -> {
+              line(
+                  Printable.line(
+                      "Largest blocker of library tests (%s): %s"
+                          .formatted(Phrases.count(it.targets(), "target"), it.detail())));
+              Stream.of(it.example().isEmpty() ? "" : "as in " + it.example(), it.advice())
+                  .filter(each -> !each.isEmpty())
+                  .forEach(each -> line("  " + Printable.line(each)));
+            });
   }
 
   private void shares(ExistingTestRun run) {

@@ -1,5 +1,6 @@
 package org.farkas.app.run;
 
+import java.util.Map;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +23,14 @@ public record StoredLibrary(String unit, SuiteRecord record, Header header) {
    * The first line of its record. Unlike that of a module, it has no member {@code build}.
    *
    * @param sources named from the project's root
+   * @param stubs by function of the system, the one that replaces it in the suite
+   * @param tolerated the faults that its last search could pass
    */
-  public record Header(List<String> sources, SuiteBuild librarySuite) {}
+  public record Header(
+      List<String> sources,
+      SuiteBuild librarySuite,
+      Map<String, String> stubs,
+      List<String> tolerated) {}
 
   public static List<StoredLibrary> in(Path out) {
     return ProjectFiles.entries(out.resolve(RecordFile.FOLDER)).stream()

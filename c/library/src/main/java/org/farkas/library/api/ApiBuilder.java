@@ -1,5 +1,8 @@
 package org.farkas.library.api;
 
+import org.farkas.testcase.scenario.Scenario;
+import java.util.function.Predicate;
+import java.util.TreeMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,6 +27,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ApiBuilder {
   private static final CType VOID = new CType.Void();
+  private static final CType TEXT = new CType.Pointer(CType.Int.CHAR, true, Long.BYTES);
+
+  /** Of one structure, tests assign at most so many members between calls. */
+  private static final int MAX_ASSIGNED = 16;
 
   private final LibraryApi.Request request;
   private final PoolTypes types;
@@ -31,6 +38,7 @@ final class ApiBuilder {
   private final List<ApiOperation> operations = new ArrayList<>();
   private final SequencedMap<String, FakeFunction> fakes = new LinkedHashMap<>();
   private final List<String> callbacks = new ArrayList<>();
+  private final Map<String, String> uncallable = new TreeMap<>();
 
   ApiBuilder(LibraryApi.Request request, Map<String, CppInterface.Type> classes) {
     this.request = request;
@@ -47,10 +55,20 @@ final class ApiBuilder {
     request.systemStubs().stream()
         .flatMap(it -> FakeFunction.ofDescriptors(it).stream())
         .forEach(it -> fakes.put(it.name(), it));
+    if (request.hasMain()) {
+      addProgram();
+    }
     // The members of a structure may add further types.
     for (int i = 0; i < types.all.size(); i++) {
       addStructure(i);
+      addAssignments(i);
     }
+    operations.stream()
+        .flatMap(it -> it.parameters().stream())
+        .filter(this::takesArray)
+        .map(ApiParameter::pointee)
+        .toList()
+        .forEach(this::addArray);
     addStep(
         "farkas_free",
         Purpose.FREE,
@@ -83,6 +101,8 @@ final class ApiBuilder {
         types.all,
         List.copyOf(fakes.values()),
         callbacks,
+        request.macros(),
+        uncallable,
         request.headers(),
         Optional.empty());
   }
@@ -99,7 +119,7 @@ final class ApiBuilder {
                 case RELEASE -> Purpose.FREE;
               },
               withChoices(
-                  LengthPairs.of(
+                  paired(
                       call.parameters().stream()
                           .map(it -> parameter(it.name(), it.type()).of(it))
                           .toList(),
@@ -107,15 +127,15 @@ final class ApiBuilder {
                   "",
                   i -> List.of(call.simpleName() + ":" + (first + i))),
               result(call.result().type()).of(call.result()),
-              Optional.of(call)));
+              call.overload(), Optional.of(call)));
     }
     return new LibraryApi(
-        operations, types.all, List.of(), List.of(), request.headers(), Optional.of(cpp));
+        operations, types.all, List.of(), List.of(), Map.of(), Map.of(), request.headers(), Optional.of(cpp));
   }
 
   private void addStep(String name, Purpose purpose, ApiParameter... parameters) {
     operations.add(
-        new ApiOperation(name, purpose, LengthPairs.of(List.of(parameters), false), result(VOID)));
+        new ApiOperation(name, purpose, paired(List.of(parameters), false), result(VOID)));
   }
 
   private static boolean isPassable(CType type) {
@@ -127,28 +147,104 @@ final class ApiBuilder {
     };
   }
 
+  private List<ApiParameter> paired(List<ApiParameter> parameters, boolean areMembers) {
+    return LengthPairs.of(parameters, areMembers, type -> !types.all.get(type).isState());
+  }
+
   private void addFunction(FunctionInfo function, Purpose purpose) {
     CType.Function type = function.type();
-    if (type.variadic()
-        || type.parameters().size() != function.parameters().size()
-        || type.parameters().size() > ApiOperation.MAX_PARAMETERS
-        || !type.parameters().stream().allMatch(ApiBuilder::isPassable)) {
-      return;
+    Optional<CType> foreign = type.parameters().stream().filter(it -> !isPassable(it)).findFirst();
+    if (foreign.isPresent()) {
+      uncallable.put(
+          function.spelling(),
+          foreign.get() instanceof CType.Pointer
+              ? "it takes a va_list"
+              : "it takes a " + Declarators.spell(foreign.get()).orElse("type without a name"));
+    } else if (type.parameters().size() > function.parameters().size()
+        || type.parameters().size() > ApiOperation.MAX_PARAMETERS - ApiOperation.MAX_ELEMENTS) {
+      uncallable.put(function.spelling(), "its parameters are unknown or too many");
+    } else if (type.variadic()) {
+      VariableArguments.of(function, request.examples())
+          .forEach(it -> addCall(function, purpose, it));
+    } else {
+      addCall(function, purpose, "");
     }
+  }
+
+  /** The further arguments are a list of {@link VariableArguments}. */
+  private void addCall(FunctionInfo function, Purpose purpose, String further) {
+    CType.Function type = function.type();
     List<ApiParameter> all = new ArrayList<>();
-    for (FunctionInfo.Parameter each : function.parameters()) {
-      all.add(
-          parameter(
-              each.name().isEmpty() ? String.valueOf(all.size() + 1) : each.name(),
-              type.parameters().get(all.size())));
+    for (CType each : type.parameters()) {
+      String name = function.parameters().get(all.size()).name();
+      all.add(parameter(name.isEmpty() ? String.valueOf(all.size() + 1) : name, each));
     }
+    List<ApiParameter> parameters =
+        new ArrayList<>(
+            withChoices(paired(all, false), function.spelling(), i -> placesOf(function, i)));
+    further
+        .chars()
+        .forEach(
+            it ->
+                parameters.add(
+                    parameter(
+                        String.valueOf(parameters.size() + 1), VariableArguments.typeOf(it))));
     operations.add(
         new ApiOperation(
             function.spelling(),
             purpose,
-            withChoices(
-                LengthPairs.of(all, false), function.spelling(), i -> placesOf(function, i)),
-            result(type.result())));
+            parameters,
+            result(type.result()),
+            type.variadic() ? "with_" + further : "",
+            Optional.empty()));
+  }
+
+  /** Parameters for the elements of an array, and a last one. */
+  private List<ApiParameter> elements(String stem, CType type, ApiParameter last) {
+    return Stream.concat(
+            IntStream.rangeClosed(1, ApiOperation.MAX_ELEMENTS)
+                .mapToObj(i -> parameter(stem + i, type)),
+            Stream.of(last))
+        .toList();
+  }
+
+  private void addProgram() {
+    operations.add(
+        new ApiOperation(
+            "main",
+            Purpose.PROGRAM,
+            elements("word", TEXT, parameter(ApiOperation.INPUT, TEXT)),
+            with("", CType.Int.INT, Role.NUMBER, VOID)));
+  }
+
+  /** Any pointer to a plain structure or to a string may be meant for an array. */
+  private boolean takesArray(ApiParameter parameter) {
+    PoolType type = types.all.get(parameter.type());
+    return switch (parameter.role()) {
+      case OBJECT -> !type.isState() && !parameter.isByValue() && !type.isData();
+      case VARIABLE ->
+          type.isText()
+              || parameter.partner() >= 0
+              || (parameter.declared() instanceof CType.Pointer it
+                  && (it.pointeeConst() || it.elements() != 0));
+      default -> false;
+    };
+  }
+
+  /** Strings are literals even if their pointers lack const, as in {@code argv}. */
+  private void addArray(CType element) {
+    int type = types.indexOf(element);
+    if (operations.stream()
+        .anyMatch(it -> it.purpose() == Purpose.ARRAY && it.result().type() == type)) {
+      return;
+    }
+    CType passed = element instanceof CType.Pointer it && it.pointee().isChar() ? TEXT : element;
+    operations.add(
+        new ApiOperation(
+            Declarators.spell(element).orElse("void *") + "[]",
+            Purpose.ARRAY,
+            elements("element", passed, parameter(ApiOperation.ZEROS, CType.Int.INT)),
+            with("", new CType.Pointer(element, false, Long.BYTES), Role.OBJECT, element)));
   }
 
   /** A function without examples takes those of the parameters that have the same name and type. */
@@ -180,32 +276,68 @@ final class ApiBuilder {
         || (type.isState() && types.isReturned(record))) {
       return;
     }
-    List<ApiParameter> members =
-        PoolTypes.members(record, "", 0)
-            .filter(
-                it ->
-                    !type.isState()
-                        && isPassable(it.type())
-                        && (!it.bitField() || it.bitWidth() == 1))
-            .map(
-                it ->
-                    parameter(
-                        it.name(),
-                        it.bitField()
-                            ? new CType.Int("_Bool", Byte.SIZE, false, CType.IntKind.BOOL, 1)
-                            : it.type()))
-            .filter(it -> it.role() != Role.NOTHING)
-            .limit(ApiOperation.MAX_PARAMETERS)
-            .toList();
     operations.add(
         new ApiOperation(
             record.spelling(),
             type.isState() ? Purpose.ZEROED : Purpose.LITERAL,
-            withChoices(
-                LengthPairs.of(members, true),
-                "",
-                i -> List.of(members.get(i).name().replaceFirst(".*\\.", ""))),
+            type.isState() ? List.of() : membersOf(record, _ -> true),
             result(record)));
+  }
+
+  private List<ApiParameter> membersOf(CType.Record record, Predicate<StructMember> wanted) {
+    List<ApiParameter> members =
+        StructMember.of(record).stream()
+            .filter(wanted)
+            .filter(it -> isPassable(it.passedType()))
+            .map(it -> parameter(it.field().name(), it.passedType()).of(it))
+            .filter(it -> it.role() != Role.NOTHING)
+            .limit(ApiOperation.MAX_PARAMETERS)
+            .toList();
+    return withChoices(
+        paired(members, true),
+        "",
+        i -> List.of(members.get(i).member().orElseThrow().simpleName()));
+  }
+
+  /**
+   * Callers may change a plain structure that a function has filled. Of a state, tests assign only
+   * what the project's examples assign, and the callbacks if no function makes it.
+   */
+  private void addAssignments(int index) {
+    PoolType type = types.all.get(index);
+    if (!(type.type() instanceof CType.Record record)
+        || !PoolTypes.isDeclarable(record)
+        || !types.isWritten(record)) {
+      return;
+    }
+    Predicate<StructMember> isPublic =
+        it ->
+            !type.isState()
+                || request.examples().assignedMembers.contains(it.simpleName())
+                || (!types.isReturned(record)
+                    && it.field().type() instanceof CType.Pointer pointer
+                    && pointer.pointee() instanceof CType.Function);
+    List<ApiParameter> members =
+        membersOf(record, isPublic.and(it -> !it.isArray() && !it.field().constant()));
+    ApiParameter object = parameter(Scenario.RECEIVER, new CType.Pointer(record, false, Long.BYTES));
+    members.stream()
+        .filter(it -> it.partner() < 0 || (it.role() != Role.LENGTH && it.role() != Role.END && it.role() != Role.CELL))
+        .limit(MAX_ASSIGNED)
+        .forEach(
+            it -> {
+              List<ApiParameter> parameters = new ArrayList<>(List.of(object, it));
+              if (it.partner() >= 0) {
+                ApiParameter length = members.get(it.partner());
+                parameters.set(1, it.pairedWith(2, it.role()));
+                parameters.add(length.pairedWith(1, length.role()));
+              }
+              operations.add(
+                  new ApiOperation(
+                      record.spelling() + "." + it.name(),
+                      Purpose.ASSIGN,
+                      parameters,
+                      result(VOID)));
+            });
   }
 
   private List<ApiParameter> withChoices(
@@ -317,6 +449,6 @@ final class ApiBuilder {
 
   private ApiParameter with(String name, CType declared, Role role, CType pointee) {
     return new ApiParameter(
-        name, declared, role, types.indexOf(pointee), -1, Domain.OPEN, List.of(), Optional.empty());
+        name, declared, role, types.indexOf(pointee), -1, Domain.OPEN, List.of(), Optional.empty(), Optional.empty());
   }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * One kind of step of a test.
  *
  * @param name of the function, or of the type that it makes
+ * @param overload tells it from others of its name; see {@link Scenario.Operation#overload}
  * @param cpp how C++ writes it; empty in a C library
  */
 @NullMarked
@@ -18,9 +19,19 @@ public record ApiOperation(
     Purpose purpose,
     List<ApiParameter> parameters,
     ApiParameter result,
+    String overload,
     Optional<CppInterface.Call> cpp) {
   /** As in {@code model.h}, where it also stands for the result. */
-  public static final int MAX_PARAMETERS = 28;
+  public static final int MAX_PARAMETERS = 40;
+
+  /** A test lists so many elements of an array, or words of a command line. */
+  public static final int MAX_ELEMENTS = 8;
+
+  /** The last parameter of an array: how many elements of zeros follow the listed ones. */
+  public static final String ZEROS = "zeros";
+
+  /** The last parameter of a program: the file that is its standard input. */
+  public static final String INPUT = "input";
 
   /** The order is that of {@code model.h}. */
   public enum Purpose {
@@ -30,6 +41,12 @@ public record ApiOperation(
     LITERAL,
     /** A structure of zeros, for a type that no function initialises. */
     ZEROED,
+    /** An array of structures or pointers. An element that is NULL is left out. */
+    ARRAY,
+    /** Sets a member of its first argument, or a buffer and its length. */
+    ASSIGN,
+    /** Runs {@code main} with the words that are not NULL. */
+    PROGRAM,
     FIXTURE,
     FREE,
     FEED,
@@ -38,23 +55,33 @@ public record ApiOperation(
   }
 
   ApiOperation(String name, Purpose purpose, List<ApiParameter> parameters, ApiParameter result) {
-    this(name, purpose, parameters, result, Optional.empty());
+    this(name, purpose, parameters, result, "", Optional.empty());
   }
 
-  /** See {@link Scenario.Operation#overload}. */
-  public String overload() {
-    return cpp.map(CppInterface.Call::overload).orElse("");
+  public Scenario.Form form() {
+    if (isStructure()
+        || purpose == Purpose.ARRAY
+        || result.passes(CppInterface.Passing.CONSTRUCTION)) {
+      return Scenario.Form.CONSTRUCT;
+    }
+    return purpose == Purpose.ASSIGN ? Scenario.Form.ASSIGN : Scenario.Form.CALL;
+  }
+
+  /** Whether it calls a C function with variable arguments. */
+  public boolean isVariadic() {
+    return cpp.isEmpty() && !overload.isEmpty();
   }
 
   /** Whether it runs a function of the library, which then needs tests. */
   public boolean isTested() {
-    return purpose == Purpose.CALL
+    return (purpose == Purpose.CALL || purpose == Purpose.PROGRAM)
         && cpp.map(it -> it.kind() == CppInterface.Kind.FUNCTION).orElse(true);
   }
 
   /** Whether it only stores values of the test, so that a check of them could not fail. */
   public boolean setsUp() {
-    return cpp.filter(it -> it.kind() == CppInterface.Kind.SET_UP).isPresent();
+    return purpose == Purpose.ASSIGN
+        || cpp.filter(it -> it.kind() == CppInterface.Kind.SET_UP).isPresent();
   }
 
   public boolean isStructure() {

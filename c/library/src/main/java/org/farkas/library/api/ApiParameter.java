@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * @param type the index of the {@link PoolType} that it points to
  * @param partner the position of its length, or of the buffer whose length it is; -1 if none
  * @param choices named or likely numbers; for a callback, the functions with their indexes
+ * @param member present if its value goes into a structure
  * @param cpp how C++ passes it; empty in a C library
  */
 @NullMarked
@@ -24,6 +25,7 @@ public record ApiParameter(
     int partner,
     Domain domain,
     List<CType.EnumConstant> choices,
+    Optional<StructMember> member,
     Optional<CppInterface.Value> cpp) {
 
   /** What a test passes. The order is that of {@code model.h}. */
@@ -89,11 +91,21 @@ public record ApiParameter(
 
   /** Whether a test writes it in the call, as a string or a list. */
   public boolean isLiteral() {
-    return passes(Passing.STRING) || passes(Passing.ELEMENTS);
+    return passes(Passing.STRING) || passes(Passing.ELEMENTS) || isEmbeddedArray();
+  }
+
+  boolean isEmbeddedArray() {
+    return member.filter(StructMember::isArray).isPresent();
+  }
+
+  /** Whether its name says that it is a file descriptor. The search finds the others. */
+  public boolean isDescriptor() {
+    return role == Role.NUMBER && name.matches("(.*[_.]|sock)?fd|fildes|sock(et)?");
   }
 
   public boolean mayBeNull() {
     return declared instanceof CType.Pointer
+        && !isEmbeddedArray()
         && (cpp.isEmpty() || passes(Passing.PLAIN) || passes(Passing.POINTER));
   }
 
@@ -103,7 +115,12 @@ public record ApiParameter(
 
   ApiParameter of(CppInterface.Value value) {
     return new ApiParameter(
-        name, declared, role, type, partner, domain, choices, Optional.of(value));
+        name, declared, role, type, partner, domain, choices, member, Optional.of(value));
+  }
+
+  ApiParameter of(StructMember place) {
+    return new ApiParameter(
+        name, declared, role, type, partner, domain, choices, Optional.of(place), cpp);
   }
 
   /** As in {@code int a[4]}; 0 if the declaration does not say. */
@@ -112,10 +129,10 @@ public record ApiParameter(
   }
 
   ApiParameter pairedWith(int position, Role other) {
-    return new ApiParameter(name, declared, other, type, position, domain, choices, cpp);
+    return new ApiParameter(name, declared, other, type, position, domain, choices, member, cpp);
   }
 
   ApiParameter choosing(Domain other, List<CType.EnumConstant> values) {
-    return new ApiParameter(name, declared, role, type, partner, other, values, cpp);
+    return new ApiParameter(name, declared, role, type, partner, other, values, member, cpp);
   }
 }

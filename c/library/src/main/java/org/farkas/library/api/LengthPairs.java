@@ -1,5 +1,6 @@
 package org.farkas.library.api;
 
+import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,10 +18,16 @@ import org.jspecify.annotations.NullMarked;
 final class LengthPairs {
   private static final Pattern END = Pattern.compile("(?i).*(end|last|limit|stop)");
 
+  private static final Pattern PLURAL = Pattern.compile("(?i).*([^su]s|v|array|arr|table|vec)");
+  private static final Pattern COUNT = Pattern.compile("(?i).*(argc|count|cnt|num|nmemb).*|ac|n");
+
   private LengthPairs() {}
 
-  /** A length that names its buffer comes first, then one that follows it, and then any other. */
-  static List<ApiParameter> of(List<ApiParameter> parameters, boolean areMembers) {
+  /** A length that names its buffer comes first, then one that follows it, and then any other.
+   *
+   * @param isPlain whether a pool type is a structure that callers fill
+   */
+  static List<ApiParameter> of(List<ApiParameter> parameters, boolean areMembers, IntPredicate isPlain) {
     List<ApiParameter> all = new ArrayList<>(parameters);
     for (int i = 1; i < all.size(); i++) {
       ApiParameter each = all.get(i);
@@ -49,6 +56,7 @@ final class LengthPairs {
                     && length + 1 < all.size()
                     && isUnpairedData(all.get(buffer - 1))
                     && isLength(all.get(length + 1))));
+    pair(all, (array, count) -> Math.abs(array - count) == 1 && counts(all.get(count), all.get(array), isPlain));
     if (!areMembers) {
       pair(
           all,
@@ -59,6 +67,20 @@ final class LengthPairs {
                   && !all.get(buffer).name().matches("(?i).*(name|path).*"));
     }
     return all;
+  }
+
+  /** A structure or pointer is the first of an array if its name says so. */
+  private static boolean counts(ApiParameter count, ApiParameter array, IntPredicate isPlain) {
+    boolean hasElements =
+        array.cpp().isEmpty()
+            && array.mayBeNull()
+            && (array.role() == Role.VARIABLE
+                || (array.role() == Role.OBJECT && isPlain.test(array.type())));
+    return hasElements
+        && count.role() == Role.NUMBER
+        && PLURAL.matcher(array.name()).matches()
+        && (COUNT.matcher(count.name()).matches()
+            || BufferLengths.belong(array.name(), count.name(), false));
   }
 
   private static boolean isEndOf(String start, String end) {
@@ -76,12 +98,17 @@ final class LengthPairs {
         buffer.name().toLowerCase(Locale.ROOT).replaceFirst("(?<=..)_?(buffer|buf|ptr|s)$", "");
     return stem.length() > 1
         && length.name().toLowerCase(Locale.ROOT).contains(stem)
-        && buffer.role() != Role.OBJECT;
+        && buffer.role() != Role.OBJECT
+        && buffer.role() != Role.VARIABLE;
   }
 
   private static boolean isLengthAfter(
       ApiParameter buffer, ApiParameter length, boolean areMembers) {
-    if (buffer.role() == Role.OBJECT) {
+    if (buffer.role() == Role.VARIABLE) {
+      return false;
+    } else if (areMembers && buffer.role() == Role.DATA && haveEqualEnds(buffer, length)) {
+      return true;
+    } else if (buffer.role() == Role.OBJECT) {
       return areMembers && BufferLengths.belong(buffer.name(), length.name(), false);
     }
     return (buffer.role() != Role.CELL || length.role() == Role.NUMBER)
@@ -90,6 +117,12 @@ final class LengthPairs {
                 buffer.name(),
                 length.name(),
                 !areMembers && !buffer.name().matches("(?i).*(name|path).*")));
+  }
+
+  /** As in {@code next_in} and {@code avail_in}. */
+  private static boolean haveEqualEnds(ApiParameter one, ApiParameter other) {
+    int end = one.name().lastIndexOf('_');
+    return end > 0 && other.name().endsWith(one.name().substring(end));
   }
 
   private static boolean isUnnamed(ApiParameter parameter) {
@@ -103,7 +136,7 @@ final class LengthPairs {
         && !type.isBool()
         && (isUnnamed(parameter)
             ? type.spelling().matches("(?i).*size.*")
-            : LengthNames.isLength(parameter.name()));
+            : LengthNames.isLength(parameter.name()) || parameter.name().matches("argc|ac"));
   }
 
   private static void pair(List<ApiParameter> all, BiPredicate<Integer, Integer> belong) {
@@ -111,15 +144,15 @@ final class LengthPairs {
       for (int length = 0; length < all.size(); length++) {
         ApiParameter buffer = all.get(at);
         ApiParameter number = all.get(length);
-        if (Set.of(Role.DATA, Role.ANY, Role.CELL, Role.OBJECT).contains(buffer.role())
+        if (Set.of(Role.DATA, Role.ANY, Role.CELL, Role.OBJECT, Role.VARIABLE).contains(buffer.role())
             && buffer.partner() < 0
-            && (buffer.cpp().isEmpty() || buffer.mayBeNull())
+            && (buffer.mayBeNull() || (buffer.cpp().isEmpty() && !buffer.isEmbeddedArray()))
             && !isLength(buffer)
             && isLength(number)
             && belong.test(at, length)) {
           all.set(
               at,
-              buffer.pairedWith(length, buffer.role() == Role.OBJECT ? Role.OBJECT : Role.DATA));
+              buffer.pairedWith(length, buffer.role() == Role.OBJECT || buffer.role() == Role.VARIABLE ? buffer.role() : Role.DATA));
           all.set(
               length, number.pairedWith(at, number.role() == Role.CELL ? Role.CELL : Role.LENGTH));
         }

@@ -1,5 +1,6 @@
 package org.farkas.library.api;
 
+import java.util.Set;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What the tests of a library can do.
  *
+ * @param macros the operations that are macros, with the functions of the library that each calls
+ * @param uncallable the public functions without an operation, with the reason
  * @param callbacks the names of the fakes and public functions that callback parameters choose from
  */
 @NullMarked
@@ -29,6 +32,8 @@ public record LibraryApi(
     List<PoolType> types,
     List<FakeFunction> fakes,
     List<String> callbacks,
+    Map<String, Set<String>> macros,
+    Map<String, String> uncallable,
     HeaderDeclarations headers,
     Optional<CppInterface> cpp) {
 
@@ -36,6 +41,8 @@ public record LibraryApi(
    * What an interface is made from.
    *
    * @param missing the project's functions that the library calls, but does not define
+   * @param macros see {@link LibraryApi#macros}; they are among the functions
+   * @param hasMain whether the files make a program
    * @param failsAllocations whether a test can make the library's allocations fail
    */
   public record Request(
@@ -45,6 +52,8 @@ public record LibraryApi(
       Collection<String> systemStubs,
       HeaderDeclarations headers,
       UsageExamples examples,
+      Map<String, Set<String>> macros,
+      boolean hasMain,
       boolean failsAllocations) {}
 
   public static LibraryApi of(Request request) {
@@ -62,7 +71,7 @@ public record LibraryApi(
             cpp.names(),
             Optional.empty());
     return new ApiBuilder(
-            new Request(List.of(), List.of(), List.of(), List.of(), names, examples, false),
+            new Request(List.of(), List.of(), List.of(), List.of(), names, examples, Map.of(), false, false),
             cpp.classes())
         .build(cpp);
   }
@@ -85,6 +94,18 @@ public record LibraryApi(
 
   public Optional<ApiOperation> operation(String name) {
     return operations.stream().filter(it -> it.name().equals(name)).findFirst();
+  }
+
+  /** The index of the type of the arrays that a pointer to a pointer can take; -1 if none. */
+  public int listTypeOf(ApiParameter parameter) {
+    return IntStream.range(0, parameter.role() == ApiParameter.Role.VARIABLE ? types.size() : 0)
+        .filter(i -> PoolTypes.key(types.get(i).type()).equals(PoolTypes.key(parameter.pointee())))
+        .findFirst()
+        .orElse(-1);
+  }
+
+  public boolean has(ApiOperation.Purpose purpose) {
+    return operations.stream().anyMatch(it -> it.purpose() == purpose);
   }
 
   public boolean has(FakeFunction.Kind kind) {
@@ -142,21 +163,4 @@ public record LibraryApi(
         .map(it -> new CType.Opaque(it.getKey(), type.sizeBytes(), type.alignBytes(), ""));
   }
 
-  /** Of some types, the name of the one whose functions have most open targets. */
-  public Optional<String> mostNeeded(List<PoolType> some, ToIntFunction<String> openTargets) {
-    ToIntFunction<PoolType> blocked =
-        type ->
-            operations.stream()
-                .filter(
-                    it ->
-                        it.parameters().stream()
-                            .anyMatch(each -> types.get(each.type()).equals(type)))
-                .map(ApiOperation::name)
-                .mapToInt(openTargets)
-                .sum();
-    return some.stream()
-        .filter(it -> blocked.applyAsInt(it) > 0)
-        .max(Comparator.comparingInt(blocked))
-        .map(it -> declare(it.type(), ""));
   }
-}

@@ -20,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
 record NamedValues(HeaderDeclarations headers, UsageExamples examples) {
   private static final Pattern OF_FLAGS = Pattern.compile("(?i).*?(flag|opt)(s|ions)");
   private static final int MAX_CHOICES = 64;
+  private static final int LEAST_BITS = 3;
 
   /** The places are those of {@link UsageExamples#valuesOf}. */
   ApiParameter of(ApiParameter number, List<String> places) {
@@ -28,16 +29,13 @@ record NamedValues(HeaderDeclarations headers, UsageExamples examples) {
     boolean combines =
         used.stream().anyMatch(it -> it.contains("|")) || OF_FLAGS.matcher(number.name()).matches();
     if (number.pointee() instanceof CType.Enumeration type && !type.constants().isEmpty()) {
-      return number.choosing(combines ? Domain.FLAGS : Domain.CLOSED, type.constants());
+      return number.choosing(combines || areBits(type.constants()) ? Domain.FLAGS : Domain.CLOSED, type.constants());
     } else if (number.pointee().isBool()
         || number
             .integer()
             .filter(it -> it.spelling().matches("(?i).*bool(ean|_t)?"))
             .isPresent()) {
       return number.choosing(Domain.CLOSED, constants(Stream.of("0", "1")));
-    }
-    if (number.name().matches("(\\w+_|sock)?fd|fildes|socket")) {
-      return number.choosing(Domain.CLOSED, constants(Stream.of("3")));
     }
     Set<String> prefixes =
         used.stream()
@@ -58,6 +56,14 @@ record NamedValues(HeaderDeclarations headers, UsageExamples examples) {
     return combines && family.stream().filter(it -> it.value() > 0).count() > 1
         ? number.choosing(Domain.FLAGS, family.stream().filter(it -> it.value() >= 0).toList())
         : number.choosing(Domain.OPEN, constants(used.stream()));
+  }
+
+  /** Whether constants are single bits, unlike those of a plain count, which has a 3 before a 4. */
+  private static boolean areBits(List<CType.EnumConstant> constants) {
+    long bits = constants.stream().filter(it -> Long.bitCount(it.value()) == 1).count();
+    return bits >= LEAST_BITS
+        && 2 * bits > constants.size()
+        && constants.stream().noneMatch(it -> it.value() == 3);
   }
 
   /** Its first two words. */

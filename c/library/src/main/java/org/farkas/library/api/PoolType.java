@@ -26,7 +26,12 @@ public record PoolType(
   }
 
   public boolean isData() {
-    return !(type instanceof CType.Record);
+    return !(type instanceof CType.Record) && !isList();
+  }
+
+  /** Whether it is the element of an array of pointers. */
+  public boolean isList() {
+    return type instanceof CType.Pointer;
   }
 
   public boolean isText() {

@@ -48,7 +48,10 @@ final class PoolTypes {
   }
 
   /** Fixtures are read from another file, so structures are compared by their names. */
-  private static Object key(CType type) {
+  static Object key(CType type) {
+    if (type instanceof CType.Pointer it) {
+      return List.of(key(it.pointee()), it.pointeeConst());
+    }
     if (type instanceof CType.Record it) {
       return it.spelling().isEmpty() ? it : it.spelling();
     }
@@ -211,11 +214,20 @@ final class PoolTypes {
         && (type.isInteger() || type.sizeBytes() >= Float.BYTES);
   }
 
+  static boolean isPrivate(CType.Field member) {
+    return member.name().matches("(?i)_.*|.*(reserved|private|internal).*");
+  }
+
+  /** Whether some function may fill such a structure. */
+  boolean isWritten(CType.Record type) {
+    return writers(type, Integer.MAX_VALUE) > 0 || isReturned(type);
+  }
+
   /** The members of a structure and of those in it, with their paths. Unions are left out. */
   static Stream<CType.Field> members(CType.Record type, String path, long offsetBits) {
     return type.fields().stream()
         .filter(
-            it -> !type.union() && !it.name().matches("(?i)_.*|.*(reserved|private|internal).*"))
+            it -> !type.union() && !isPrivate(it))
         .flatMap(
             it ->
                 it.type() instanceof CType.Record inner

@@ -28,6 +28,9 @@ import org.jspecify.annotations.NullMarked;
 public final class UsageExamples {
   private static final int MAX_CALLS_IN_ORDER = 14;
   private static final int MAX_ORDERS = 3_000;
+  private static final int MAX_TABLES = 500;
+  private static final int MAX_TABLE_TOKENS = 5_000;
+  private static final int MAX_TABLE_DEPTH = 4;
   private static final int MAX_ARGUMENT_TOKENS = 200;
   private static final Pattern NUMBER =
       Pattern.compile("(0[xX]\\p{XDigit}{1,15}|0[0-7]{0,18}|[1-9]\\d{0,17})[uUlL]*");
@@ -48,6 +51,22 @@ public final class UsageExamples {
   /** The names that follow a dot or an arrow. */
   final Set<String> members = new HashSet<>();
 
+  /** The members that a statement assigns. */
+  final Set<String> assignedMembers = new HashSet<>();
+
+  final Set<Table> tables = new LinkedHashSet<>();
+
+  /** By function, a word for each call. See {@link VariableArguments}. */
+  private final Map<String, List<String>> argumentKinds = new HashMap<>();
+
+  /**
+   * A variable with an initialiser in braces.
+   *
+   * @param type the last word of its type, or of that of its elements
+   * @param value its parts by their designators, or by their positions from 1
+   */
+  record Table(String type, boolean isArray, ScenarioValue.Members value) {}
+
   private final Set<String> functions;
   private final Set<String> constants;
 
@@ -59,6 +78,10 @@ public final class UsageExamples {
   /** Each is a number, or names that {@code " | "} joins. */
   Set<String> valuesOf(String place) {
     return values.getOrDefault(place, Set.of());
+  }
+
+  List<String> argumentKindsOf(String function) {
+    return argumentKinds.getOrDefault(function, List.of());
   }
 
   /** Takes a text with one byte in each char. */
@@ -105,12 +128,90 @@ public final class UsageExamples {
             .limit(MAX_ARGUMENT_TOKENS)
             .takeWhile(it -> !",;}".contains(it))
             .toList();
-    if (!value.isEmpty() && isString(value.getFirst())) {
+    if (at > 2
+        && ".>".contains(words.get(at - 2))
+        && !",{".contains(words.get(at - 3))
+        && !value.stream().limit(1).allMatch("="::equals)) {
+      assignedMembers.add(words.get(at - 1));
+    }
+    if (!value.isEmpty() && value.getFirst().equals("{")) {
+      table(words, at, variables);
+    } else if (!value.isEmpty() && isString(value.getFirst())) {
       variables.put(
           words.get(at > 2 && words.get(at - 1).equals("]") ? at - 3 : at - 1), string(value));
     } else if (at > 1 && ".>".contains(words.get(at - 2))) {
       constant(value).ifPresent(it -> note(words.get(at - 1), it));
     }
+  }
+
+  /** Reads the declaration around the equals sign at an index. An array of bytes is a sample. */
+  private void table(List<String> words, int at, Map<String, String> variables) {
+    int name = at - 1;
+    boolean isArray = words.get(name).equals("]");
+    if (isArray) {
+      name = words.subList(0, at).lastIndexOf("[") - 1;
+    }
+    int type = name - 1;
+    while (type > 0 && words.get(type).matches("\\*|const")) {
+      type--;
+    }
+    List<String> rest = words.subList(at + 1, Math.min(words.size(), at + MAX_TABLE_TOKENS));
+    if (type < 0
+        || !words.get(type).matches("\\w+")
+        || !(initialiser(rest, 0) instanceof ScenarioValue.Members value)) {
+      return;
+    }
+    String bytes =
+        value.members().values().stream()
+            .map(
+                it ->
+                    it instanceof ScenarioValue.Scalar(String text) && text.matches("-?\\d{1,3}")
+                        ? Character.toString(Integer.parseInt(text) & 0xff)
+                        : "")
+            .collect(Collectors.joining());
+    if (isArray && bytes.length() > 1 && words.get(type).matches("(?i).*(char|8|8_t|byte)")) {
+      strings.add(bytes);
+      variables.put(words.get(name), bytes);
+    } else if (tables.size() < MAX_TABLES) {
+      tables.add(new Table(words.get(type), isArray, value));
+    }
+  }
+
+  /** An expression that is no literal stands for a value that the search chooses. */
+  private ScenarioValue initialiser(List<String> words, int depth) {
+    if (words.isEmpty() || words.getFirst().equals("NULL") || depth > MAX_TABLE_DEPTH) {
+      return new ScenarioValue.Null();
+    } else if (isString(words.getFirst())) {
+      return new ScenarioValue.Text(string(words), 0);
+    } else if (!words.getFirst().equals("{")) {
+      return constant(words)
+          .<ScenarioValue>map(ScenarioValue.Scalar::new)
+          .orElse(new ScenarioValue.Callback(words.getLast()));
+    }
+    SequencedMap<String, ScenarioValue> parts = new LinkedHashMap<>();
+    for (List<String> part : HeaderCode.parts(words.subList(1, HeaderCode.closing(words, 0)))) {
+      boolean isNamed = part.size() > 3 && part.get(0).equals(".") && part.get(2).equals("=");
+      parts.put(
+          isNamed ? part.get(1) : String.valueOf(parts.size() + 1),
+          initialiser(isNamed ? part.subList(3, part.size()) : part, depth + 1));
+    }
+    return new ScenarioValue.Members(parts);
+  }
+
+  private char kindOf(List<String> argument) {
+    String first = argument.isEmpty() ? "" : argument.getFirst();
+    if (isString(first)) {
+      return VariableArguments.TEXT;
+    } else if (constant(argument).isPresent()) {
+      return VariableArguments.INTEGER;
+    } else if (String.join("", argument).matches("-?\\d+\\.\\d*")) {
+      return VariableArguments.REAL;
+    }
+    return switch (first) {
+      case "NULL" -> VariableArguments.NULL;
+      case "&" -> VariableArguments.ADDRESS;
+      default -> VariableArguments.UNKNOWN;
+    };
   }
 
   private void note(String place, String value) {
@@ -124,9 +225,11 @@ public final class UsageExamples {
       return Optional.empty();
     }
     SequencedMap<String, ScenarioValue> arguments = new LinkedHashMap<>();
+    StringBuilder kinds = new StringBuilder();
     for (int k = 1; k < marks.size(); k++) {
       String position = String.valueOf(k);
       List<String> argument = words.subList(marks.get(k - 1) + 1, marks.get(k));
+      kinds.append(kindOf(argument));
       String text =
           argument.size() == 1 && variables.containsKey(argument.getFirst())
               ? variables.get(argument.getFirst())
@@ -143,6 +246,7 @@ public final class UsageExamples {
                 note(function + ":" + position, it);
               });
     }
+    argumentKinds.computeIfAbsent(function, _ -> new ArrayList<>()).add(kinds.toString());
     return Optional.of(
         new Scenario.Operation(Scenario.Form.CALL, function, arguments, Optional.empty(), 1));
   }
@@ -150,6 +254,9 @@ public final class UsageExamples {
   private Optional<String> constant(List<String> words) {
     if (words.isEmpty()) {
       return Optional.empty();
+    }
+    if (words.size() == 1 && words.getFirst().matches("'[^\\\\]'")) {
+      return Optional.of(String.valueOf((int) words.getFirst().charAt(1)));
     }
     Matcher number = NUMBER.matcher(words.getLast());
     if (number.matches()

@@ -77,6 +77,7 @@ final class CppChecks {
               "EXPECT_EQ",
               "farkas_checksum(%s)".formatted(text.isEmpty() ? bytes : "std::string(" + text + ")"),
               value + "u");
+      case FILE, LONG_FILE -> throw new IllegalArgumentException("a check of C: " + check.kind());
       case IGNORED ->
           new Statement.Line(
               new Expression.Text(discarded(subject) + "; " + LibraryTest.IGNORED_COMMENT));

@@ -80,6 +80,7 @@ record LibraryInputs(LibraryTest test) {
         .forEach(
             (name, value) ->
                 words(value)
+                    .filter(_ -> !(step.name().equals("main") && value instanceof ScenarioValue.Null))
                     .ifPresent(
                         it ->
                             all.add(
@@ -124,6 +125,8 @@ record LibraryInputs(LibraryTest test) {
         yield bytes.matches("(?s)(?:.\0{3})++.?") ? bytes.replace("\0\0\0", "") : bytes;
       }
       case ScenarioValue.Address it -> text(test.scenario().objects().get(it.name()));
+      case ScenarioValue.Composed it when SampleData.of(it).isPresent() ->
+          text(it.parts().firstEntry().getValue());
       case ScenarioValue.Composed it ->
           it.parts().values().stream().map(this::text).collect(Collectors.joining(" ")).strip();
       case null, default -> "";

@@ -15,7 +15,9 @@ import org.jspecify.annotations.NullMarked;
  * @param key the index of the step that the test is about
  * @param succeeds whether that is an ordinary call that succeeds, and a check shows its effect
  * @param keepsBlocks whether the library's variables hold memory at the end
- * @param keepsState whether it changes these variables
+ * @param keepsState whether it changes these variables, or those of the C library
+ * @param usesFolder whether it touches files
+ * @param tolerated the faults that it passes, as {@code --tolerate} names them
  */
 @NullMarked
 public record LibraryTest(
@@ -24,12 +26,16 @@ public record LibraryTest(
     int key,
     boolean succeeds,
     boolean keepsBlocks,
-    boolean keepsState) {
+    boolean keepsState,
+    boolean usesFolder,
+    List<String> tolerated) {
   /** The forms of the composed values of its scenario. */
   public static final String ITEM = "farkas_item($0)";
 
   public static final String FILE = "farkas_file_with($0)";
 
+  public static final String DESCRIPTOR = "farkas_open_descriptor($0)";
+  public static final String WRITABLE = "(char[]){$0}";
   public static final String COUNTED = "$0 + i";
 
   /** It follows the statement that reads an {@linkplain Kind#IGNORED ignored} value. */
@@ -50,6 +56,8 @@ public record LibraryTest(
     DEVICE,
     THROWS,
     PRINTS,
+    FILE,
+    LONG_FILE,
     /** A variable or the log of calls is read, but not compared. The search does not have it. */
     IGNORED
   }
@@ -58,7 +66,7 @@ public record LibraryTest(
    * One check.
    *
    * @param variable empty for the result of the step, and for the surroundings
-   * @param member empty for the whole; of an exception, its class; of printed text, its stream
+   * @param member empty for the whole; of an exception, its class; of printed text, its stream; of a file, its name
    * @param value a number, the name of a variable, or data with one byte in each char
    * @param sizeBytes of data; of printed text, 0 unless the value is only its start
    */
@@ -89,6 +97,11 @@ public record LibraryTest(
     };
   }
 
+  /** A text in UTF-8, with one byte in each char. */
+  public static String asBytes(String text) {
+    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+  }
+
   public boolean checksSomething() {
     return !checks.isEmpty();
   }
@@ -108,13 +121,13 @@ public record LibraryTest(
         left.add(new Expectation(it.step, it.variable, it.member, Kind.IGNORED, "", 0));
       }
     }
-    return new LibraryTest(scenario, List.copyOf(left), key, succeeds, keepsBlocks, keepsState);
+    return new LibraryTest(scenario, List.copyOf(left), key, succeeds, keepsBlocks, keepsState, usesFolder, tolerated);
   }
 
-  /** Calls without checks; the last one is the key. */
+  /** Calls without checks; the last one is the key. Any of them may touch files. */
   public static LibraryTest unchecked(Scenario scenario) {
     return new LibraryTest(
-        scenario, List.of(), scenario.operations().size() - 1, false, true, true);
+        scenario, List.of(), scenario.operations().size() - 1, false, true, true, true, List.of());
   }
 
   /**
@@ -133,6 +146,8 @@ public record LibraryTest(
         name.equals(function()) ? key : first,
         succeeds && name.equals(function()),
         keepsBlocks,
-        keepsState);
+        keepsState,
+        usesFolder,
+        tolerated);
   }
 }

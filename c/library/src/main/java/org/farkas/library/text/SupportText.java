@@ -1,5 +1,7 @@
 package org.farkas.library.text;
 
+import org.farkas.library.api.ApiOperation.Purpose;
+import org.farkas.base.text.CLexer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,12 +21,11 @@ import org.jspecify.annotations.NullMarked;
  * The surroundings of a library. The search and the suite compile the same text.
  *
  * @param preamble includes the public headers, and declares what they do not
- * @param hasSystemStubs whether the library calls the operating system
- * @param hasFiles whether it opens or closes streams
+ * @param stubs the functions of the suite that replace those of the system
+ * @param project the path of the project's root from the suite's folder, with a slash at its end
  */
 @NullMarked
-public record SupportText(
-    LibraryApi api, String preamble, boolean hasSystemStubs, boolean hasFiles) {
+public record SupportText(LibraryApi api, String preamble, Set<String> stubs, String project) {
   /** What the public headers and the supporting code may rely on. */
   public static final String STANDARD_HEADERS =
       Stream.of("errno", "stddef", "stdint", "stdio", "stdlib", "string")
@@ -34,6 +35,15 @@ public record SupportText(
   /** The prefix of the symbols in the copy of a library that has its mutants. */
   public static final String MUTATED = "farkas_mutated_";
 
+  private static final List<String> SYSTEM_PARTS =
+      Stream.of("error", "null", "zero", "ready", "poll", "random", "entropy", "time", "zone", "locale", "paths", "temporary", "socket", "unexpected")
+          .map(it -> part("system/" + it, true))
+          .toList();
+
+  /** A variadic function that reads beyond its arguments gets values that vary between runs. */
+  private static final String SURPLUS =
+      ", farkas_surplus".repeat(6) + ", (double)farkas_surplus".repeat(2);
+
   private static final String OF_ENGINE =
       """
       typedef union { long number; double real; void *pointer; } farkas_word;
@@ -42,6 +52,7 @@ public record SupportText(
       void farkas_free(void *), farkas_fail_allocation(int), farkas_note(long), farkas_unusable(void);
       long farkas_item_number(const void *);
       extern int farkas_observing, farkas_mutating;
+      extern long farkas_surplus;
       #define abort farkas_unusable
       """;
 
@@ -55,25 +66,39 @@ public record SupportText(
         + part("device", api.has(FakeFunction.Kind.DEVICE))
         + part("pipe", api.has(FakeFunction.Kind.READ))
         + part("readings", api.operation("farkas_set_reading").isPresent())
-        + part("system", hasSystemStubs)
+        + SYSTEM_PARTS.stream()
+            .filter(text -> stubs.stream().anyMatch(it -> text.contains(it + "(")))
+            .collect(Collectors.joining())
         + api.fakes().stream()
             .filter(it -> it.isStub() || used.test(it.name()))
             .map(it -> new FakeText(it, api, forSearch).definition() + "\n")
             .collect(Collectors.joining());
   }
 
-  /** The definitions for some tests. Only the callbacks depend on the tests. */
-  public String forSuite(List<LibraryTest> tests) {
-    Set<ScenarioValue> values =
-        tests.stream()
-            .flatMap(it -> it.scenario().operations().stream())
-            .flatMap(it -> it.arguments().values().stream())
-            .collect(Collectors.toSet());
+  /** Whether the search has a function that a suite uses as a stub. A committed one may have others. */
+  public boolean defines(String stub) {
+    return SYSTEM_PARTS.stream().anyMatch(it -> it.contains(stub + "("))
+        || api.fakes().stream().anyMatch(it -> it.name().equals(stub));
+  }
+
+  /** The definitions for the statements of some tests. */
+  public String forSuite(List<String> bodies) {
+    Set<String> words =
+        bodies.stream().flatMap(it -> CLexer.words(it).stream()).collect(Collectors.toSet());
+    boolean readsSamples = words.contains("farkas_read_sample");
+    boolean checksFiles = words.contains("expect_file") || words.contains("expect_long_file");
     return part("items", api.has(Role.ANY) || !api.fakes().isEmpty())
         + part("allocations", api.operation("farkas_fail_allocation").isPresent())
-        + part("files", hasFiles)
         + part("streams", api.has(Role.STREAM))
-        + shared(false, name -> values.contains(new ScenarioValue.Callback(name)));
+        + shared(false, words::contains)
+        + part("tolerated", words.contains("farkas_tolerates"))
+        + part("folder", words.contains("farkas_use_folder") || readsSamples)
+            .replace("PROJECT_PATH", ValueText.string(LibraryTest.asBytes(project)))
+        + part("files", words.contains("farkas_file") || words.contains("farkas_write_file"))
+        + part("contents", readsSamples || checksFiles)
+        + part("samples", readsSamples)
+        + part("written", checksFiles)
+        + part("program", words.contains("farkas_program"));
   }
 
   /** The statements that prepare the surroundings for the next test. */
@@ -89,11 +114,8 @@ public record SupportText(
       all.add("farkas_pipe_start = farkas_pipe_end = 0;");
     }
     api.operation("farkas_set_reading").ifPresent(_ -> all.add("farkas_reading = 0;"));
-    if (hasSystemStubs) {
+    if (stubs.contains("farkas_system_random")) {
       all.add("farkas_chance = 0;");
-    }
-    if (hasFiles) {
-      all.add("farkas_given_count = 0;");
     }
     return all;
   }
@@ -104,14 +126,20 @@ public record SupportText(
     if (!api.has(FakeFunction.Kind.DEVICE)) {
       out.append("unsigned long farkas_device_checksum(void) { return 0; }\n");
     }
+    Stream.concat(
+            api.operations().stream().filter(this::isOfLibrary).map(ApiOperation::name),
+            api.macros().values().stream().flatMap(Set::stream))
+        .distinct()
+        .map(it -> "extern __typeof__(%1$s) %2$s%1$s __attribute__((weak));\n".formatted(it, MUTATED))
+        .forEach(out::append);
+    if (api.has(Purpose.PROGRAM)) {
+      out.append(
+          "int farkas_other_main(int, char **, char **), %sfarkas_other_main(int, char **, char **) __attribute__((weak));\n"
+              .formatted(MUTATED));
+    }
     List<String> names = new ArrayList<>();
     for (ApiOperation each : api.operations()) {
       names.add("farkas_thunk" + names.size());
-      if (isOfLibrary(each)) {
-        out.append(
-            "extern __typeof__(%1$s) %2$s%1$s __attribute__((weak));\n"
-                .formatted(each.name(), MUTATED));
-      }
       out.append(
           "__attribute__((no_sanitize(\"address\", \"undefined\"))) static void %s(farkas_word *farkas_in, farkas_word *farkas_out) { %s }\n"
               .formatted(names.getLast(), thunk(each)));
@@ -121,9 +149,9 @@ public record SupportText(
             .formatted(String.join(", ", names), String.join(", ", api.callbacks()));
   }
 
-  private static boolean isOfLibrary(ApiOperation operation) {
-    return operation.purpose() == ApiOperation.Purpose.CALL
-        || operation.purpose() == ApiOperation.Purpose.FIXTURE;
+  private boolean isOfLibrary(ApiOperation operation) {
+    return (operation.purpose() == Purpose.CALL || operation.purpose() == Purpose.FIXTURE)
+        && !api.macros().containsKey(operation.name());
   }
 
   private static String member(ApiParameter parameter) {
@@ -132,16 +160,43 @@ public record SupportText(
         : parameter.role() == Role.REAL ? "real" : "pointer";
   }
 
+  /** The search builds structures and arrays itself. */
   private String thunk(ApiOperation operation) {
+    return switch (operation.purpose()) {
+      case LITERAL, ZEROED, ARRAY, ASSIGN -> "";
+      case PROGRAM ->
+          "farkas_out->number = (farkas_mutating && %1$s%2$s ? %1$s%2$s : %2$s)(farkas_in[0].number, farkas_in[1].pointer, farkas_in[2].pointer);"
+              .formatted(MUTATED, "farkas_other_main");
+      case CALL, FIXTURE, FREE, FEED, FAIL_ALLOCATION, FAIL_CALLBACK ->
+          api.macros().containsKey(operation.name()) ? expansion(operation) : call(operation);
+    };
+  }
+
+  /** With mutants, a macro calls the second copy of the library. */
+  private String expansion(ApiOperation macro) {
+    Set<String> callees = api.macros().getOrDefault(macro.name(), Set.of());
+    return callees.stream()
+            .map(it -> "#define %1$s %2$s%1$s\n".formatted(it, MUTATED))
+            .collect(Collectors.joining("", "if (farkas_mutating) {\n", call(macro) + "\n"))
+        + callees.stream()
+            .map("#undef %s\n"::formatted)
+            .collect(Collectors.joining("", "", "} else { " + call(macro) + " }"));
+  }
+
+  private String call(ApiOperation operation) {
+    boolean needsCasts = operation.isVariadic() || api.macros().containsKey(operation.name());
     List<String> arguments = new ArrayList<>();
     for (ApiParameter each : operation.parameters()) {
+      String word = "farkas_in[%d].%s".formatted(arguments.size(), member(each));
       arguments.add(
-          (operation.isStructure() ? "." + each.name() + " = " : "")
-              + (each.isByValue() ? "*(%s)".formatted(api.declare(each.declared(), "*")) : "")
-              + "farkas_in[%d].%s".formatted(arguments.size(), member(each)));
+          each.isByValue()
+              ? "*(%s)%s".formatted(api.declare(each.declared(), "*"), word)
+              : needsCasts ? "((%s)%s)".formatted(api.declare(each.declared(), ""), word) : word);
     }
-    String list = String.join(", ", arguments);
-    String value = operation.isStructure() ? "{" + list + "}" : operation.name() + "(" + list + ")";
+    String value =
+        "%s(%s%s)"
+            .formatted(
+                operation.name(), String.join(", ", arguments), operation.isVariadic() ? SURPLUS : "");
     if (isOfLibrary(operation)) {
       value =
           "farkas_mutating && %1$s%2$s ? %1$s%3$s : %3$s"

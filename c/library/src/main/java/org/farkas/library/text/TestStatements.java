@@ -1,5 +1,6 @@
 package org.farkas.library.text;
 
+import org.farkas.library.api.ApiOperation.Purpose;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,6 +41,14 @@ public final class TestStatements {
   /** The variables that hold their objects; the others are pointers or arrays. */
   private final Set<String> values = new HashSet<>();
 
+  private final Set<String> arrays = new HashSet<>();
+  private final Set<String> samples = new HashSet<>();
+
+  /** The initialisers of the structures that stand in an array, and so need no variable. */
+  private final Map<String, String> elements = new HashMap<>();
+
+  private int fileCount;
+
   private TestStatements(LibraryApi api, LibraryTest test) {
     this.api = api;
     this.test = test;
@@ -48,6 +57,14 @@ public final class TestStatements {
   /** Indented lines, without the braces. */
   public static String of(LibraryApi api, LibraryTest test, boolean checksLeaks) {
     TestStatements body = new TestStatements(api, test);
+    test.tolerated()
+        .forEach(
+            it ->
+                body.out.line(
+                    "farkas_tolerates(%s);".formatted(ValueText.string(LibraryTest.asBytes(it)))));
+    if (test.usesFolder()) {
+      body.out.line("farkas_use_folder();");
+    }
     if (test.scenario().operations().stream().anyMatch(it -> it.times() > 1)) {
       body.out.line("int i;");
     }
@@ -62,14 +79,16 @@ public final class TestStatements {
   private void step(int index) {
     Scenario.Operation step = test.scenario().operations().get(index);
     ApiOperation operation = api.operation(step).orElseThrow();
-    List<String> arguments = new ArrayList<>();
-    for (ApiParameter each : operation.parameters()) {
-      String text =
-          argument(each, step.arguments().getOrDefault(each.name(), new ScenarioValue.Null()));
-      arguments.add(
-          each.role() == Role.END && !text.equals("NULL")
-              ? arguments.getLast() + " + " + text
-              : text);
+    List<String> arguments = arguments(operation, step);
+    String function = step.name();
+    if (operation.purpose() == Purpose.PROGRAM) {
+      String input = arguments.removeLast();
+      if (!input.equals("NULL")) {
+        out.call("farkas_redirect_input", List.of(input), ";");
+      }
+      arguments.removeIf("NULL"::equals);
+      arguments.add("NULL");
+      function = "farkas_program";
     }
     List<Expectation> checks =
         new ArrayList<>(test.checks().stream().filter(it -> it.step() == index).toList());
@@ -82,18 +101,52 @@ public final class TestStatements {
     if (step.times() > 1) {
       out.open("for (i = 0; i < %d; i++) {".formatted(step.times()));
     }
-    if (step.result().isPresent()) {
+    if (operation.purpose() == Purpose.ASSIGN) {
+      assignMembers(operation, arguments);
+    } else if (step.result().isPresent()) {
       assign(step.result().get(), operation, arguments);
     } else if (ofResult.isPresent()) {
       List<String> around = expectation(ofResult.get());
-      out.call(around.getFirst() + step.name(), arguments, around.getLast());
+      out.call(around.getFirst() + function, arguments, around.getLast());
     } else {
-      out.call(step.name(), arguments, ";");
+      out.call(function, arguments, ";");
     }
     if (step.times() > 1) {
       out.close("}");
     }
     checks.forEach(it -> out.line(String.join(subject(it), expectation(it))));
+  }
+
+  private List<String> arguments(ApiOperation operation, Scenario.Operation step) {
+    List<ScenarioValue> given =
+        operation.parameters().stream()
+            .map(it -> step.arguments().getOrDefault(it.name(), new ScenarioValue.Null()))
+            .toList();
+    List<String> arguments = new ArrayList<>();
+    for (ApiParameter each : operation.parameters()) {
+      String text = argument(each, given.get(arguments.size()));
+      arguments.add(
+          each.role() == Role.END && !text.equals("NULL")
+              ? arguments.get(each.partner()) + " + " + text
+              : text);
+    }
+    for (int i = 0; i < arguments.size(); i++) {
+      ApiParameter each = operation.part(i);
+      if (each.role() == Role.LENGTH
+          && given.get(each.partner()) instanceof ScenarioValue.Address data
+          && samples.contains(data.name())) {
+        arguments.set(i, data.name() + ".size");
+      }
+    }
+    return arguments;
+  }
+
+  private void assignMembers(ApiOperation operation, List<String> arguments) {
+    String object = arguments.getFirst();
+    String start = object.startsWith("&") ? object.substring(1) + "." : object + "->";
+    for (int i = 1; i < arguments.size(); i++) {
+      out.line(start + operation.part(i).name() + " = " + arguments.get(i) + ";");
+    }
   }
 
   private void assign(String name, ApiOperation operation, List<String> arguments) {
@@ -102,32 +155,88 @@ public final class TestStatements {
       values.add(name);
     }
     String start = api.declare(operation.result().declared(), name) + " = ";
-    if (!operation.isStructure()) {
+    if (operation.purpose() == Purpose.ARRAY) {
+      declareArray(name, operation.result().pointee(), arguments);
+    } else if (!operation.isStructure()) {
       out.call(start + operation.name(), arguments, ";");
-      return;
+    } else if (isOnlyAnElement(name)) {
+      elements.put(name, braced("", members(operation, arguments)));
+    } else {
+      out.line(braced(start, members(operation, arguments)) + ";");
     }
-    List<String> members =
-        IntStream.range(0, arguments.size())
-            .filter(
-                i ->
-                    !arguments.get(i).matches("0|0\\.0|NULL")
-                        && api.headers().constants().getOrDefault(arguments.get(i), 1L) != 0)
-            .mapToObj(i -> ".%s = %s".formatted(operation.part(i).name(), arguments.get(i)))
+  }
+
+  private List<String> members(ApiOperation structure, List<String> arguments) {
+    return IntStream.range(0, arguments.size())
+        .filter(
+            i ->
+                !arguments.get(i).matches("0|0\\.0|NULL|\"\"|\\{0}")
+                    && api.headers().constants().getOrDefault(arguments.get(i), 1L) != 0)
+        .mapToObj(i -> ".%s = %s".formatted(structure.part(i).name(), arguments.get(i)))
+        .toList();
+  }
+
+  private boolean isOnlyAnElement(String name) {
+    List<Scenario.Operation> users =
+        test.scenario().operations().stream()
+            .filter(it -> it.arguments().containsValue(new ScenarioValue.Made(name, false)))
             .toList();
-    StringBuilder line = new StringBuilder(start + "{");
-    for (int i = 0; i < members.size(); i++) {
-      boolean fits =
-          line.length() - line.lastIndexOf("\n") + members.get(i).length()
-              < CodeText.WIDTH - 2 * CodeText.INDENT;
-      line.append(i == 0 ? "" : fits ? ", " : ",\n            ").append(members.get(i));
+    return users.size() == 1
+        && api.operation(users.getFirst()).orElseThrow().purpose() == Purpose.ARRAY
+        && test.checks().stream()
+            .noneMatch(it -> it.variable().equals(name) || it.value().equals(name));
+  }
+
+  private void declareArray(String name, CType element, List<String> arguments) {
+    int zeros = Integer.parseInt(arguments.removeLast());
+    arguments.removeIf("NULL"::equals);
+    long count = arguments.size() + zeros;
+    if (zeros == 1 || arguments.isEmpty()) {
+      arguments.add(element instanceof CType.Pointer ? "NULL" : "{0}");
     }
-    out.line(line + (members.isEmpty() ? "0};" : "};"));
+    arrays.add(name);
+    String declarator = "%s[%s]".formatted(name, zeros > 1 ? count : "");
+    out.line(braced(api.declare(element, declarator) + " = ", arguments) + ";");
+  }
+
+  private static String braced(String start, List<String> parts) {
+    StringBuilder line = new StringBuilder(start + "{");
+    for (int i = 0; i < parts.size(); i++) {
+      boolean fits =
+          line.length() - line.lastIndexOf("\n") + parts.get(i).length()
+              < CodeText.WIDTH - 2 * CodeText.INDENT;
+      line.append(i == 0 ? "" : fits ? ", " : ",\n            ").append(parts.get(i));
+    }
+    return line + (parts.isEmpty() ? "0}" : "}");
+  }
+
+  /** Files have their names by their order, as in the search. */
+  private String file(ScenarioValue contents) {
+    String name = "\"file%d\"".formatted(++fileCount);
+    Optional<SampleData> sample = SampleData.of(contents);
+    if (sample.isEmpty()) {
+      return "farkas_file(%s, %s)"
+          .formatted(name, ValueText.string(LibraryTest.contents(contents)));
+    }
+    String variable = "farkas_sample" + fileCount;
+    declareSample(variable, sample.get());
+    return "farkas_write_file(%1$s, %2$s.bytes, %2$s.size)".formatted(name, variable);
+  }
+
+  private void declareSample(String name, SampleData sample) {
+    samples.add(name);
+    out.lines(sample.statements(name));
+    closings.add("free(%s.bytes);".formatted(name));
   }
 
   private String argument(ApiParameter parameter, ScenarioValue value) {
     return switch (value) {
       case ScenarioValue.Scalar it -> ValueText.number(it.text());
       case ScenarioValue.Callback it -> it.function();
+      case ScenarioValue.Composed it when it.form().equals(LibraryTest.FILE) ->
+          file(it.parts().firstEntry().getValue());
+      case ScenarioValue.Text _, ScenarioValue.Bytes _ when parameter.isLiteral() ->
+          ValueText.initialiser(LibraryTest.contents(value), parameter.pointee());
       case ScenarioValue.Composed it ->
           it.form()
               .replace("$0", argument(parameter, it.parts().firstEntry().getValue()))
@@ -153,15 +262,15 @@ public final class TestStatements {
   }
 
   private String pointer(String name) {
-    return values.contains(name) ? "&" + name : name;
+    return values.contains(name) ? "&" + name : samples.contains(name) ? name + ".bytes" : name;
   }
 
   private String use(ApiParameter parameter, String name) {
     if (parameter.isByValue()) {
-      return values.contains(name) ? name : "*" + name;
+      return elements.getOrDefault(name, values.contains(name) ? name : "*" + name);
     }
-    CType held = maker(name).pointee();
-    return parameter.role() == Role.VARIABLE
+    CType held = samples.contains(name) ? CType.Int.CHAR : maker(name).pointee();
+    return parameter.role() == Role.VARIABLE && !arrays.contains(name)
         ? "&" + name
         : cast(parameter, held instanceof CType.Pointer it ? it.pointee() : held.voidAsBytes())
             + pointer(name);
@@ -180,6 +289,11 @@ public final class TestStatements {
   private void declare(String name, ApiParameter parameter, ScenarioValue value) {
     CType type = parameter.pointee().voidAsBytes();
     String data = LibraryTest.contents(value);
+    Optional<SampleData> sample = SampleData.of(value);
+    if (sample.isPresent() && parameter.role() != Role.STREAM) {
+      declareSample(name, sample.get());
+      return;
+    }
     switch (parameter.role() == Role.CELL && value instanceof ScenarioValue.Bytes
         ? Role.DATA
         : parameter.role()) {
@@ -194,8 +308,14 @@ public final class TestStatements {
                 + ";");
       }
       case STREAM -> {
-        out.lines(openStream(name, data));
         closings.add("fclose(" + name + ");");
+        sample.ifPresent(it -> declareSample(name + "_sample", it));
+        out.lines(
+            sample.isEmpty()
+                ? openStream(name, data)
+                : List.of(
+                    "FILE *%1$s = farkas_open_memory(%1$s_sample.bytes, %1$s_sample.size, \"r\");"
+                        .formatted(name)));
       }
       default -> out.line(array(api, name, parameter, value, /* roomForEnd= */ false));
     }
@@ -249,7 +369,9 @@ public final class TestStatements {
 
   private String subject(Expectation check) {
     String name = check.variable();
-    if (name.isEmpty()) {
+    if (check.kind() == LibraryTest.Kind.FILE || check.kind() == LibraryTest.Kind.LONG_FILE) {
+      return ValueText.string(check.member());
+    } else if (name.isEmpty()) {
       return check.kind() == LibraryTest.Kind.DEVICE
           ? "farkas_device_checksum()"
           : "farkas_calls()";
@@ -258,7 +380,7 @@ public final class TestStatements {
           + (check.member().startsWith("[") ? "" : values.contains(name) ? "." : "->")
           + check.member();
     }
-    return maker(name).role() == Role.STREAM ? name + "_data" : name;
+    return maker(name).role() == Role.STREAM ? name + "_data" : samples.contains(name) ? pointer(name) : name;
   }
 
   /** The text before the checked expression, and that after it. */
@@ -277,6 +399,8 @@ public final class TestStatements {
           List.of(
               "expect_unsigned(farkas_checksum(",
               ", %d), %s);".formatted(check.sizeBytes(), value));
+      case FILE -> around("expect_file", ValueText.string(value));
+      case LONG_FILE -> around("expect_long_file", check.sizeBytes() + ", " + value);
       case DEVICE -> around("expect_unsigned", value);
       case IGNORED -> List.of("(void)", "; " + LibraryTest.IGNORED_COMMENT);
       case THROWS, PRINTS -> throw new IllegalArgumentException("a check of C++: " + check.kind());

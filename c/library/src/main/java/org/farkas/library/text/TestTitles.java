@@ -104,7 +104,7 @@ public final class TestTitles {
     return Stream.of(
             checks.stream().filter(own).flatMap(it -> error(it).stream()),
             checks.stream()
-                .filter(own.and(it -> it.kind() == LibraryTest.Kind.PRINTS))
+                .filter(own.and(it -> it.kind() == LibraryTest.Kind.PRINTS || isOutput(it)))
                 .map(it -> "prints " + Wording.text(it.value())),
             checks.stream().filter(own.and(returned)).flatMap(it -> result(it).stream()),
             checks.stream()
@@ -126,6 +126,12 @@ public final class TestTitles {
         .flatMap(it -> it)
         .distinct()
         .toList();
+  }
+
+  private static boolean isOutput(Expectation check) {
+    return check.kind() == LibraryTest.Kind.FILE
+        && check.member().matches("stdout|stderr")
+        && !check.value().isEmpty();
   }
 
   private static Optional<String> error(Expectation check) {
@@ -184,7 +190,7 @@ public final class TestTitles {
       case NULL -> Optional.of(Circumstance.NULL);
       case ITEM -> Optional.of("item " + check.value());
       case TEXT -> Optional.of(Wording.text(check.value()));
-      case NOT_NULL, BYTES, CHECKSUM, CALLS, DEVICE, THROWS, PRINTS, IGNORED -> Optional.empty();
+      case NOT_NULL, BYTES, CHECKSUM, CALLS, DEVICE, THROWS, PRINTS, FILE, LONG_FILE, IGNORED -> Optional.empty();
     };
   }
 }

@@ -1,36 +1,17 @@
-extern FILE *fmemopen(void *data, size_t size, const char *mode);
+/* Writes a string literal to a new file, and returns its name. */
+#define farkas_file(name, text) farkas_write_file(name, text, sizeof(text) - 1)
 
-/* The only files that exist. They lie in memory, and can only be read. */
-static struct { char path[8]; const char *text; size_t size; } farkas_given_files[8];
-static unsigned farkas_given_count;
-
-/* Returns the path of a file that holds a string literal. */
-#define farkas_file_with(text) farkas_give_file(text, sizeof(text) - 1)
-
-static __attribute__((unused)) const char *farkas_give_file(const char *text, size_t size)
+static __attribute__((unused)) char *farkas_write_file(const char *name, const void *bytes, size_t size)
 {
-    unsigned i = farkas_given_count++ % 8;
+    FILE *stream = fopen(name, "wb");
 
-    sprintf(farkas_given_files[i].path, "file%u", i + 1);
-    farkas_given_files[i].text = text;
-    farkas_given_files[i].size = size;
-    return farkas_given_files[i].path;
+    farkas_require(stream != NULL && fwrite(bytes, 1, size, stream) == size && fclose(stream) == 0, name);
+    errno = 0;
+    return (char *)(uintptr_t)name;
 }
 
-FILE *farkas_system_open(const char *path, const char *mode)
+/* Opens a file for reading and writing. */
+static __attribute__((unused)) int farkas_open_descriptor(const char *name)
 {
-    unsigned i;
-
-    for (i = 0; i < farkas_given_count && i < 8; i++) {
-        if (mode[0] == 'r' && strchr(mode, '+') == NULL && strcmp(path, farkas_given_files[i].path) == 0) {
-            return fmemopen((char *)(uintptr_t)farkas_given_files[i].text, farkas_given_files[i].size, "r");
-        }
-    }
-    errno = ENOENT;
-    return NULL;
-}
-
-int farkas_system_close(FILE *stream)
-{
-    return fclose(stream);
+    return farkas_open_at(FARKAS_HERE, name, 2 /* O_RDWR */);
 }

@@ -17,6 +17,7 @@ public final class CSteps {
    */
   public static List<Step> all(UnitEngine.Factory engines) {
     return List.of(
+        new RecordsWithoutStubs(),
         new RecordsWithoutProofs(),
         new ModulesWithoutRecords(),
         new EditionHeaders(),

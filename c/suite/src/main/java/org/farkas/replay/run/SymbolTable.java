@@ -127,7 +127,7 @@ public final class SymbolTable {
         .filter(each -> address - each.address() < Math.max(1, each.sizeBytes()));
   }
 
-  Optional<Symbol> find(String name) {
+  public Optional<Symbol> find(String name) {
     return Optional.ofNullable(symbols.get(name));
   }
 

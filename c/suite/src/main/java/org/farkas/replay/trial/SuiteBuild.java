@@ -329,6 +329,13 @@ public record SuiteBuild(
         program, needsClang, flags, parts, all, pkgConfig, needsUnity, unity, redirected, compiler);
   }
 
+  /** The same with further flags for the linker. */
+  public SuiteBuild withLibraries(List<String> more) {
+    List<String> all = Stream.concat(more.stream(), libraries.stream()).toList();
+    return new SuiteBuild(
+        program, needsClang, flags, parts, all, pkgConfig, needsUnity, unity, redirected, compiler);
+  }
+
   /** The build of its own files, with objects in place of the user's. */
   public SuiteBuild withObjects(List<String> objects, boolean clang) {
     return new SuiteBuild(

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.library.engine.FaultSite;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -9,8 +10,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** What the user asks of the library search. */
 @NullMarked
-public record LibraryOptions(Mode mode, List<Fixture> fixtures) {
-  public static final LibraryOptions OFF = new LibraryOptions(Mode.OFF, List.of());
+public record LibraryOptions(Mode mode, List<Fixture> fixtures, List<FaultSite> tolerated) {
+  public static final LibraryOptions OFF = new LibraryOptions(Mode.OFF, List.of(), List.of());
 
   /** Whether the run has library suites. */
   public enum Mode {

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.library.engine.LibrarySearch;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -29,7 +30,14 @@ final class ProjectTexts {
   private static final int MAX_FILES = 20_000;
   private static final int MAX_FILE_BYTES = 400_000;
   private static final int MAX_BYTES = 4_000_000;
+
+  /** A test holds at most so many bytes in one literal. It reads a longer sample from its file. */
   private static final int MAX_SAMPLE_BYTES = 1200;
+
+  private static final int MAX_SAMPLE_FILE_BYTES = 1 << 20;
+  private static final int MAX_SAMPLE_FILES = 400;
+  private static final int MAX_BYTES_OF_SAMPLE_FILES = 6 << 20;
+
   private static final Pattern OF_USERS =
       Pattern.compile("(?i)(.*/)?(\\w*(example|sample|demo|fuzz|corpus|data)\\w*/.*|readme[^/]*)");
   private static final Pattern CODE =
@@ -130,14 +138,40 @@ final class ProjectTexts {
     return read(unignored, CODE.asMatchPredicate());
   }
 
+  /** Some projects keep the code of their tests in TOML files, and others parse such files. */
+  private static boolean isSample(String file) {
+    return (!CODE.matcher(file).matches() || file.endsWith(".toml"))
+        && !BUILD.matcher(file).matches()
+        && !file.matches(".*(\\.(py|sh|cmake|in|o|pem|key)|/\\.[^/]*)");
+  }
+
+  /** The samples that are too long for a literal. If there are too many, the shortest count. */
+  List<LibrarySearch.Sample> sampleFiles() {
+    List<LibrarySearch.Sample> samples = new ArrayList<>();
+    long left = MAX_BYTES_OF_SAMPLE_FILES;
+    for (Path file :
+        unignored.stream()
+            .filter(it -> isSample(it.toString()))
+            .sorted(Comparator.comparingLong(it -> root.resolve(it).toFile().length()))
+            .toList()) {
+      long bytes = root.resolve(file).toFile().length();
+      if (bytes > MAX_SAMPLE_BYTES
+          && bytes <= Math.min(left, MAX_SAMPLE_FILE_BYTES)
+          && samples.size() < MAX_SAMPLE_FILES
+          && Files.isRegularFile(root.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
+        left -= bytes;
+        samples.add(
+            new LibrarySearch.Sample(
+                file.toString(),
+                ProjectFiles.text(root.resolve(file), StandardCharsets.ISO_8859_1)));
+      }
+    }
+    return samples;
+  }
+
   /** A long file gives its start and its paragraphs. */
   Stream<String> samples() {
-    return read(
-            unignored,
-            it ->
-                !CODE.matcher(it).matches()
-                    && !BUILD.matcher(it).matches()
-                    && !it.matches(".*(\\.(py|sh|cmake|in|o|pem|key)|/\\.[^/]*)"))
+    return read(unignored, ProjectTexts::isSample)
         .stream()
         .flatMap(
             it ->

@@ -83,10 +83,7 @@ record PublicInterface(
             declared,
             declared.functions().stream()
                 .filter(
-                    it ->
-                        it.fileLocal()
-                            ? isInlineMethod(it)
-                            : defined.contains(it.name()) && !it.name().startsWith("_"))
+it -> !it.fileLocal() && defined.contains(it.name()) && !it.name().startsWith("_"))
                 .toList(),
             "");
       }
@@ -96,14 +93,6 @@ record PublicInterface(
 
   private static String code(Path header) {
     return CLexer.masked(ProjectFiles.text(header, StandardCharsets.ISO_8859_1));
-  }
-
-  /** It earns no coverage in a test, but may release or observe an object. */
-  private static boolean isInlineMethod(FunctionInfo function) {
-    return function.defined()
-        && function.type().parameters().size() == 1
-        && function.type().parameters().getFirst() instanceof CType.Pointer it
-        && it.pointee() instanceof CType.Record;
   }
 
   /** Leaves out the headers that do not compile after the others, such as a second copy. */

@@ -1,0 +1,41 @@
+package org.farkas.library.engine;
+
+import java.util.Locale;
+import org.farkas.exec.semantics.UndefinedKind;
+import org.jspecify.annotations.NullMarked;
+
+/** Undefined behaviour after which a C program can go on. */
+@NullMarked
+public enum PassableFault {
+  SIGNED_OVERFLOW(UndefinedKind.SIGNED_OVERFLOW),
+  SHIFT(UndefinedKind.SHIFT_AMOUNT),
+  NULL_ARGUMENT(UndefinedKind.PROMISED_NOT_NULL),
+  MISALIGNED(UndefinedKind.MISALIGNED_ACCESS),
+  POINTER_OVERFLOW(UndefinedKind.POINTER_ARITHMETIC),
+  FLOAT_CONVERSION(UndefinedKind.FLOAT_TO_INTEGER),
+  FUNCTION_TYPE(UndefinedKind.CALL_MISMATCH),
+  INVALID_BOOL(UndefinedKind.TRUTH_VALUE),
+  /** A function such as {@code memcpy} gets NULL for no bytes. */
+  NULL_FOR_NO_BYTES(UndefinedKind.LIBRARY_ARGUMENT),
+  NULL_PLUS_ZERO(UndefinedKind.POINTER_ARITHMETIC);
+
+  private final UndefinedKind kind;
+
+  PassableFault(UndefinedKind kind) {
+    this.kind = kind;
+  }
+
+  public UndefinedKind kind() {
+    return kind;
+  }
+
+  /** Its name in {@code farkas.yaml}. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Whether C2y defines it, so that it is tolerated by default. */
+  public boolean isDefinedByC2y() {
+    return this == NULL_FOR_NO_BYTES || this == NULL_PLUS_ZERO;
+  }
+}

@@ -1,0 +1,79 @@
+package org.farkas.library.engine;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The functions of the system that a C suite replaces: those for sockets, processes and devices,
+ * and those whose results do not repeat. Any other such function costs only the scenarios that
+ * reach it, because the sandbox refuses its system call.
+ */
+@NullMarked
+public final class SystemStubs {
+  private static final String PREFIX = "farkas_system_";
+
+  /** The stubs are in the folder {@code text/system}, or among the fakes. */
+  private static final Map<String, String> STUBS = new HashMap<>();
+
+  static {
+    // Sockets.
+    add("socket", "socket accept accept4");
+    add("zero", "connect bind listen shutdown setsockopt");
+    add("read", "recv recvfrom");
+    add("write", "send sendto");
+    add("poll", "poll");
+    add("ready", "select");
+    add("error", "getaddrinfo getnameinfo gethostname");
+    add("null", "gethostbyname gethostbyaddr");
+    // Processes, signals and users.
+    add("error", "fork vfork daemon system kill syscall wait waitpid posix_spawn posix_spawnp");
+    add("error", "execl execle execlp execv execve execvp");
+    add("null", "popen dlopen getenv secure_getenv getlogin getpwuid getpwnam getgrgid getgrnam");
+    add("zero", "signal __sysv_signal sigaction sigprocmask pthread_sigmask alarm setitimer");
+    add("zero", "openlog syslog vsyslog closelog");
+    add("ready", "getuid geteuid getgid getegid getppid");
+    // Devices and the settings of the machine.
+    add("zero", "isatty");
+    add("open_file", "open open64");
+    add("open_stream", "fopen fopen64");
+    add("temporary", "tmpfile tmpfile64");
+    add("locale", "setlocale");
+    // Time and chance.
+    add("time", "time");
+    add("day", "gettimeofday");
+    add("clock", "clock_gettime");
+    add("zero", "clock sleep usleep nanosleep clock_nanosleep tzset srand srandom srand48");
+    add("local_date", "localtime");
+    add("local_date_r", "localtime_r");
+    add("local_moment", "mktime timelocal");
+    add("local_text", "ctime");
+    add("local_text_r", "ctime_r");
+    add("random", "rand random lrand48 arc4random getpid");
+    add("entropy", "getrandom arc4random_buf");
+    add("error", "getentropy");
+  }
+
+  private SystemStubs() {}
+
+  private static void add(String stub, String functions) {
+    for (String each : functions.split(" ", -1)) {
+      STUBS.put(each, PREFIX + stub);
+    }
+  }
+
+  public static Optional<String> of(String function) {
+    return Optional.ofNullable(STUBS.get(function));
+  }
+
+  /** Whether a stub only hides the devices, and otherwise opens real files. */
+  public static boolean opensFiles(String stub) {
+    return stub.startsWith(PREFIX + "open_");
+  }
+
+  /** Whether a suite without stubs must not reach a function. */
+  public static boolean isNeeded(String function) {
+    return of(function).filter(it -> !opensFiles(it)).isPresent();
+  }
+}

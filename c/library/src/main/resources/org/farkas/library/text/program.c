@@ -1,0 +1,54 @@
+#include <stdarg.h>
+
+extern int farkas_other_main(int count, char **words, char **variables);
+extern int farkas_fork(void) __asm__("fork");
+extern int farkas_wait(int process, int *status, int options) __asm__("waitpid");
+extern unsigned farkas_alarm(unsigned seconds) __asm__("alarm");
+extern void __lsan_disable(void) __attribute__((weak));
+
+/* The file that the next program reads as its standard input. */
+static const char *farkas_standard_file;
+
+static __attribute__((unused)) void farkas_redirect_input(const char *name)
+{
+    farkas_standard_file = name;
+}
+
+/*
+ * Runs main() in a process of its own, with the words up to NULL as its arguments. Its output goes
+ * to the files "stdout" and "stderr". Returns its exit code, or the negative number of a signal.
+ */
+static __attribute__((unused)) int farkas_program(const char *word, ...)
+{
+    static char texts[16][2048] = {"program"};
+    char *words[16] = {texts[0]};
+    char *variables[1] = {NULL};
+    const char *input = farkas_standard_file == NULL ? "/dev/null" : farkas_standard_file;
+    unsigned seconds = farkas_alarm(0);
+    int count = 1;
+    int status = 0;
+    int child;
+    va_list rest;
+
+    va_start(rest, word);
+    for (; word != NULL; word = va_arg(rest, const char *), count++) {
+        words[count] = strcpy(texts[count], word);
+    }
+    va_end(rest);
+    farkas_standard_file = NULL;
+    farkas_alarm(seconds);
+    fflush(NULL);
+    child = farkas_fork();
+    if (child == 0) {
+        farkas_alarm(seconds > 0 ? seconds : 60);
+        farkas_require(freopen(input, "r", stdin) != NULL && freopen("stdout", "w", stdout) != NULL
+                && freopen("stderr", "w", stderr) != NULL, input);
+        if (__lsan_disable != NULL) {
+            __lsan_disable(); /* A program need not free its memory. */
+        }
+        errno = 0;
+        exit(farkas_other_main(count, words, variables));
+    }
+    farkas_require(child > 0 && farkas_wait(child, &status, 0) == child, "the program");
+    return (status & 0x7f) == 0 ? status >> 8 & 0xff : -(status & 0x7f);
+}
