@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -19,12 +21,20 @@ import org.jspecify.annotations.NullMarked;
 /** Keeps the headers of a build that is about to be deleted, because suites need them. */
 @NullMarked
 public final class GeneratedHeaders {
+  /** Git stores no empty folder. */
+  private static final String PLACEHOLDER = "farkas-folder.txt";
+
+  private static final String PLACEHOLDER_TEXT =
+      "The compiler needs this folder to find a generated header by a path with \"..\".\n";
+
   private final Path build;
   private final Path kept;
+  private final SplitTree tree;
 
-  private GeneratedHeaders(Path build, Path kept) {
+  private GeneratedHeaders(Path build, Path home, Path kept) {
     this.build = build;
     this.kept = kept;
+    this.tree = new SplitTree(home, kept);
   }
 
   /**
@@ -35,7 +45,13 @@ public final class GeneratedHeaders {
    */
   public static GeneratedHeaders keep(
       Path build, Path home, Predicate<String> wanted, String folder, OutputFolder out) {
-    Set<String> named = includedNames(home, ProjectFiles.real(out.path()));
+    List<Path> code = code(home, ProjectFiles.real(out.path()));
+    Set<String> includes =
+        code.stream()
+            .flatMap(it -> GeneratedSources.includes(it).stream())
+            .collect(Collectors.toSet());
+    Set<String> named = fileNames(includes);
+    Set<Path> stored = new HashSet<>();
     try (Stream<Path> all = Files.walk(build)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
         String path = build.relativize(file).toString();
@@ -43,12 +59,16 @@ public final class GeneratedHeaders {
             && !path.contains("CMakeFiles/")
             && wanted.test(path)) {
           out.store(new OutputFile(folder + "/" + path, Files.readAllBytes(file), false));
+          stored.add(Path.of(path));
         }
       }
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(build, e);
     }
-    return new GeneratedHeaders(build, ProjectFiles.real(out.path()).resolve(folder));
+    for (Path each : passedFolders(code.stream().map(home::relativize), includes, stored)) {
+      out.store(OutputFile.text(folder + "/" + each + "/" + PLACEHOLDER, PLACEHOLDER_TEXT, false));
+    }
+    return new GeneratedHeaders(build, home, ProjectFiles.real(out.path()).resolve(folder));
   }
 
   /** The same for a copy of the project in which a build has run. */
@@ -78,7 +98,12 @@ public final class GeneratedHeaders {
         .filter(folder -> Files.isDirectory(folder) && !all.contains("-I" + folder))
         .distinct()
         .forEach(folder -> all.add("-I" + folder));
-    return all;
+    if (!Files.isDirectory(kept)) {
+      return all;
+    }
+    List<String> built =
+        flags.stream().map(flag -> flag.replace(build.toString(), home.toString())).toList();
+    return tree.completed(home.resolve(file), built, all);
   }
 
   /** A path into the copy becomes the project's, or the kept one if only the build has made it. */
@@ -89,14 +114,32 @@ public final class GeneratedHeaders {
     return flag.replace(build.toString(), (generated ? kept : home).toString());
   }
 
-  /** The file names in a project's includes. One without a suffix could also be a program. */
-  private static Set<String> includedNames(Path home, Path out) {
+  /** The folders without a kept header from which an include reaches one through {@code ..}. */
+  private static List<Path> passedFolders(
+      Stream<Path> code, Set<String> includes, Set<Path> headers) {
+    List<String> upwards = includes.stream().filter(it -> it.startsWith("../")).toList();
+    return code.flatMap(it -> Stream.iterate(it.getParent(), Objects::nonNull, Path::getParent))
+        .distinct()
+        .filter(
+            it ->
+                upwards.stream().map(it::resolve).map(Path::normalize).anyMatch(headers::contains))
+        .filter(it -> headers.stream().noneMatch(header -> header.startsWith(it)))
+        .toList();
+  }
+
+  /** The sources and headers of a project. */
+  private static List<Path> code(Path home, Path out) {
     return ProjectFiles.below(home, "").stream()
         .filter(
             it ->
                 !it.startsWith(out)
                     && (FileKind.SOURCE.has(it) || FileKind.isIncluded(it.toString())))
-        .flatMap(it -> GeneratedSources.includes(it).stream())
+        .toList();
+  }
+
+  /** The file names in includes. One without a suffix could also be a program. */
+  private static Set<String> fileNames(Set<String> includes) {
+    return includes.stream()
         .map(it -> it.substring(it.lastIndexOf('/') + 1))
         .filter(it -> it.contains("."))
         .collect(Collectors.toSet());
