@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.farkas.benchmarks.campaign.Campaigns;
 import org.farkas.benchmarks.field.Field;
 import org.farkas.benchmarks.field.history.History;
+import org.farkas.benchmarks.field.whole.Funnel;
 import org.farkas.benchmarks.papers.AllPaths;
 import org.farkas.benchmarks.papers.Constraints;
 import org.farkas.benchmarks.papers.Levelling;
@@ -29,6 +30,7 @@ public final class Benchmarks {
   private static final List<Benchmark> ALL =
       List.of(
           new Benchmark("field", "coverage and faults in public code bases", Field::main),
+          new Benchmark("funnel", "what the library search reaches and loses", Funnel::main),
           new Benchmark("history", "kept suites and diff over real commits", History::main),
           new Benchmark("diff", "diff on EqBench", EqBench::main),
           new Benchmark("run", "the verdicts of the C subjects", Run::main),

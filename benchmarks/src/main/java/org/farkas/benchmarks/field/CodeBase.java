@@ -46,6 +46,11 @@ public record CodeBase(
     return new CodeBase(repository, commit, language, set, embedded, whole, sources, chosen);
   }
 
+  /** Whether a set of whole code bases can have this name. */
+  public static boolean isSet(String name) {
+    return name.matches("known|work|blind|large|(round|funnel)\\d+");
+  }
+
   public boolean isIn(String name) {
     return set.equals(name) || (name.equals("known") && set.matches("work|blind"));
   }

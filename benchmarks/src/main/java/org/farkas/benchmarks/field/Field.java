@@ -97,17 +97,21 @@ public final class Field implements Callable<Integer> {
 
   public static void main(String[] arguments) {
     boolean whole = List.of(arguments).contains("--whole");
-    System.exit(
-        new CommandLine(whole ? new WholeField() : new Field())
-            .setExecutionExceptionHandler(
-                (failure, _, _) -> {
-                  if (!(failure instanceof IOException)) {
-                    throw failure;
-                  }
-                  System.err.println("benchmarks/benchmark field: " + failure.getMessage());
-                  return 2;
-                })
-            .execute(arguments));
+    System.exit(execute(whole ? new WholeField() : new Field(), arguments));
+  }
+
+  /** Runs a command, and returns its exit code. An {@link IOException} gives a message and 2. */
+  public static int execute(Callable<Integer> command, String[] arguments) {
+    return new CommandLine(command)
+        .setExecutionExceptionHandler(
+            (failure, line, _) -> {
+              if (!(failure instanceof IOException)) {
+                throw failure;
+              }
+              System.err.println(line.getCommandName() + ": " + failure.getMessage());
+              return 2;
+            })
+        .execute(arguments);
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.farkas.benchmarks.field.whole;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,21 +18,36 @@ import org.jspecify.annotations.Nullable;
  * The stored runs of one version of Farkas with one budget. Each code base has a folder.
  *
  * @param limit the wall time after which Farkas is stopped
- * @param quick whether the runs have no reference build, and so no branches
- * @param spark whether they are campaigns on this machine
+ * @param spark whether the runs are campaigns on this machine
  */
 @NullMarked
-record RunStore(Path folder, Duration budget, Duration limit, boolean quick, boolean spark) {
+record RunStore(Path folder, Duration budget, Duration limit, Check check, boolean spark) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String RESULT = "result.json";
+
+  /** What the benchmark finds out about the suites of a run. */
+  enum Check {
+    /** The branches that they cover, by a reference build. */
+    BRANCHES(""),
+    /** Whether they pass. */
+    PASSING("-quick"),
+    /** Nothing; only the results of Farkas count. */
+    NONE("-funnel");
+
+    private final String suffix;
+
+    Check(String suffix) {
+      this.suffix = suffix;
+    }
+  }
 
   static RunStore of(
       Path field,
       Path launcher,
       @Nullable String name,
       int budgetSeconds,
-      int cut,
-      boolean quick,
+      double cut,
+      Check check,
       boolean spark)
       throws IOException {
     String version = name == null ? commitOf(launcher) : name;
@@ -40,12 +56,16 @@ record RunStore(Path folder, Duration budget, Duration limit, boolean quick, boo
         field
             .toRealPath()
             .resolve(
-                "whole-runs/%s-%ds-x%d%s%s"
+                "whole-runs/%s-%ds-x%s%s%s"
                     .formatted(
-                        version, budgetSeconds, cut, quick ? "-quick" : "", spark ? "-spark" : "")),
+                        version,
+                        budgetSeconds,
+                        BigDecimal.valueOf(cut).stripTrailingZeros().toPlainString(),
+                        check.suffix,
+                        spark ? "-spark" : "")),
         budget,
-        budget.multipliedBy(cut),
-        quick,
+        Duration.ofMillis(Math.round(budget.toMillis() * cut)),
+        check,
         spark);
   }
 
@@ -71,6 +91,16 @@ record RunStore(Path folder, Duration budget, Duration limit, boolean quick, boo
     return Optional.of(JSON.readValue(file.toFile(), WholeResult.class))
         .filter(each -> each.commit().equals(base.commit()))
         .filter(each -> each.sources().equals(base.sources()));
+  }
+
+  /** Whether the runs have no reference build, and so no branches. */
+  boolean quick() {
+    return check != Check.BRANCHES;
+  }
+
+  /** The clone in which Farkas runs. */
+  Path cloneOf(CodeBase base) {
+    return folder.resolve(base.repository()).resolve(Path.of(base.repository()).getFileName());
   }
 
   /** Returns the folder for a run, without what an interrupted run has left in it. */

@@ -103,7 +103,8 @@ public final class WholeField implements Callable<Integer> {
       WholeTable.printSizes(bases, folder, System.out);
       return 0;
     }
-    RunStore store = RunStore.of(folder, launcher, name, budgetSeconds, cut, quick, spark);
+    RunStore.Check check = quick ? RunStore.Check.PASSING : RunStore.Check.BRANCHES;
+    RunStore store = RunStore.of(folder, launcher, name, budgetSeconds, cut, check, spark);
     if (!report) {
       measureMissing(bases, store);
     }
@@ -119,7 +120,7 @@ public final class WholeField implements Callable<Integer> {
             .toList();
     if (bases.isEmpty()
         || !List.of("c", "cpp", "java").containsAll(languages)
-        || !sets.stream().allMatch(it -> it.matches("known|work|blind|large|round\\d+"))) {
+        || !sets.stream().allMatch(CodeBase::isSet)) {
       throw new IOException(
           manifest + " has no such code base for --whole; check --language, --set and --only");
     }

@@ -30,7 +30,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
   void measure(CodeBase base, Path project) throws IOException {
     MainSources sources = store.quick() ? null : MainSources.of(base, project);
     Path folder = store.emptyFolder(base);
-    Path clone = folder.resolve(project.getFileName());
+    Path clone = store.cloneOf(base);
     git(folder, "clone", "--quiet", "--no-checkout", project.toString(), clone.toString());
     git(clone, "checkout", "--quiet", "--detach", base.commit());
 
@@ -57,11 +57,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
     }
 
     SuiteCoverage coverage =
-        sources != null
-            ? check(sources, clone, folder)
-            : base.language().equals("java")
-                ? JavaEffort.inBuild(clone)
-                : NativeSuites.checkPlain(clone, clone.resolve("farkas-out"));
+        sources != null ? check(sources, clone, folder) : checkQuickly(base, clone);
 
     store.write(
         base,
@@ -85,7 +81,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
   /** Empties a sample of the public functions that a stored run covers, and adds the figure. */
   void addPlainReturns(CodeBase base, Path project, int count) throws IOException {
     Path folder = store.folder().resolve(base.repository());
-    Path clone = folder.resolve(project.getFileName());
+    Path clone = store.cloneOf(base);
     Share caught =
         switch (MainSources.of(base, project)) {
           case JavaSources each ->
@@ -100,7 +96,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
   /** Runs the suites of a stored run on a sample of mutants, and adds the figure to its result. */
   void addMutants(CodeBase base, Path project) throws IOException {
     Path folder = store.folder().resolve(base.repository());
-    Path clone = folder.resolve(project.getFileName());
+    Path clone = store.cloneOf(base);
     Path out = clone.resolve("farkas-out");
     MutantSample.Kills killed =
         switch (MainSources.of(base, project)) {
@@ -123,6 +119,15 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
           }
         };
     store.write(base, store.read(base).orElseThrow().withMutants(killed));
+  }
+
+  private SuiteCoverage checkQuickly(CodeBase base, Path clone) throws IOException {
+    if (store.check() == RunStore.Check.NONE) {
+      return new SuiteCoverage(Share.NONE, Share.NONE, List.of());
+    }
+    return base.language().equals("java")
+        ? JavaEffort.inBuild(clone)
+        : NativeSuites.checkPlain(clone, clone.resolve("farkas-out"));
   }
 
   private SuiteCoverage check(MainSources sources, Path clone, Path folder) throws IOException {
