@@ -22,7 +22,14 @@ public enum FrontEndPass {
   /** A plain compilation that tells other files what this one defines. */
   CALLEE,
   /** The build's compiler lists the functions that it emits. */
-  LISTING;
+  LISTING,
+  /** With the marks and sanitizers of the library search. */
+  LIBRARY,
+  LIBRARY_MUTANTS,
+  /** The unchanged file, for the trials of a library suite. */
+  LIBRARY_PLAIN,
+  /** With the recorder of the states that library tests reach. */
+  LIBRARY_STATES;
 
   private static final Map<Path, Path> FILES_BY_SCRATCH = new HashMap<>();
   private static final Map<Path, Map<FrontEndPass, Integer>> COUNTS = new HashMap<>();
@@ -38,12 +45,20 @@ public enum FrontEndPass {
       for (Path folder = scratch; folder != null; folder = folder.getParent()) {
         Path file = FILES_BY_SCRATCH.get(folder);
         if (file != null) {
-          COUNTS
-              .computeIfAbsent(file, _ -> new EnumMap<>(FrontEndPass.class))
-              .merge(this, 1, Integer::sum);
+          countFor(file);
           return;
         }
       }
+    }
+  }
+
+  /** Counts a pass of this file that starts now. */
+  public void countFor(Path file) {
+    synchronized (FrontEndPass.class) {
+      COUNTS
+          .computeIfAbsent(
+              file.toAbsolutePath().normalize(), _ -> new EnumMap<>(FrontEndPass.class))
+          .merge(this, 1, Integer::sum);
     }
   }
 

@@ -50,6 +50,7 @@ import org.farkas.exec.stubs.StubFailures;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
+import org.farkas.frontend.clang.FileReading;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.CrossFlags;
 import org.farkas.frontend.clang.driver.FlagMeanings;
@@ -153,7 +154,8 @@ public final class ClangEngine implements UnitEngine {
         };
   }
 
-  private static LoadedProgram load(SourceRequest request, Path scratch) {
+  private static LoadedProgram load(
+      SourceRequest request, Optional<FileReading> earlier, Path scratch) {
     try {
       return LoadedProgram.of(
           request.entries(),
@@ -163,7 +165,8 @@ public final class ClangEngine implements UnitEngine {
               flags(request.clangFlags(), request.wrap()),
               request.marks(),
               scratch,
-              StaticImage::after));
+              StaticImage::after,
+              earlier));
     } catch (DiagnosticException e) {
       if (e.diagnostic().message().contains("file not found")) {
         requireRunnable(request, scratch); // the target's headers may be what is missing
@@ -196,12 +199,31 @@ public final class ClangEngine implements UnitEngine {
     return open(request, ClangEngine::solver);
   }
 
+  /** Opens a file that may have been read already; see {@link #readingOf}. */
+  public static ClangEngine open(SourceRequest request, Optional<FileReading> earlier) {
+    return open(request, earlier, ClangEngine::solver);
+  }
+
+  /** How it would read a C file that is linked with no other. */
+  public static FileReading.Request readingOf(SourceRequest request) {
+    return new FileReading.Request(
+        request.file(),
+        flags(request.clangFlags(), request.wrap()),
+        request.marks(),
+        request.entries());
+  }
+
   /** Opens a file whose searches ask other solvers. */
   public static ClangEngine open(SourceRequest request, SolverFactory solvers) {
+    return open(request, Optional.empty(), solvers);
+  }
+
+  private static ClangEngine open(
+      SourceRequest request, Optional<FileReading> earlier, SolverFactory solvers) {
     ScratchFolder scratch = ScratchFolder.create();
     try {
       return WarmUp.during(
-          () -> new ClangEngine(request, solvers, scratch, load(request, scratch.path())));
+          () -> new ClangEngine(request, solvers, scratch, load(request, earlier, scratch.path())));
     } catch (RuntimeException | Error e) {
       scratch.close();
       throw e;

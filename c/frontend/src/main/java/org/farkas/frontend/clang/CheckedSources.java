@@ -46,6 +46,7 @@ final class CheckedSources {
   private static final String MISREAD = "the build's compiler reads other lines";
   private static final Pattern OPEN_MP_VERSION =
       Pattern.compile("\\b_OPENMP[ \\t)]*[-+<>=!;,]|[<>=][ \\t(]*_OPENMP\\b");
+  private static final Pattern ASSEMBLY = Pattern.compile("\\b_*asm_*\\b");
   private static final String SCANNED = "scanned.c";
 
   /** Up to these, libclang's stack suffices. */
@@ -73,6 +74,9 @@ final class CheckedSources {
 
   /** The texts of the files that {@link #dialect} changes, from before it did. */
   private final Map<Path, String> unchanged = new HashMap<>();
+
+  /** The user's files that {@link #scanned} has found. */
+  private List<Path> firstFound = List.of();
 
   private ClangFlags flags;
   private boolean oldStyle;
@@ -129,8 +133,20 @@ final class CheckedSources {
   static CheckedSources scanned(Path file, ClangDriver driver, ClangFlags flags, Path scratch)
       throws IOException {
     CheckedSources sources = new CheckedSources(driver, flags, scratch);
-    sources.scan(file);
+    sources.firstFound = sources.scan(file);
     return sources;
+  }
+
+  /**
+   * Checks a {@link #scanned} file for a caller that reads it without compiling it to bitcode.
+   *
+   * @param leavesErrors see {@code optimistic} in {@link #of}; libclang finds no errors in
+   *     assembly, so a file that has any is checked all the same
+   */
+  void checkScanned(Path file, boolean leavesErrors) throws IOException {
+    Scan scan = scans.get(file);
+    optimistic = leavesErrors && scan != null && !ASSEMBLY.matcher(scan.text()).find();
+    check(file, firstFound);
   }
 
   /** The files that are no system headers. */
@@ -232,14 +248,19 @@ final class CheckedSources {
         : Optional.of("it calls a void function before declaring it");
   }
 
-  void check(Path file) throws IOException {
+  private void check(Path file) throws IOException {
+    check(file, scan(file));
+  }
+
+  /** Checks a file after its first scan, which has found some of the user's files. */
+  private void check(Path file, List<Path> scanned) throws IOException {
     List<String> warnings = new ArrayList<>();
-    List<Path> found = new ArrayList<>();
-    Optional<Diagnostic> errors;
-    do {
+    List<Path> found = new ArrayList<>(scanned);
+    Optional<Diagnostic> errors = earlyErrors(file);
+    while (adapt(errors)) {
       found.addAll(scan(file));
-      errors = optimistic && isPlain(file) ? Optional.empty() : errors(file);
-    } while (adapt(errors));
+      errors = earlyErrors(file);
+    }
     for (Path each : found) {
       for (int line : ContinuedComments.swallowedLines(overlay.text(each))) {
         warnings.add(
@@ -310,6 +331,10 @@ final class CheckedSources {
       }
     }
     return result instanceof CompilerReading.Adapted;
+  }
+
+  private Optional<Diagnostic> earlyErrors(Path file) throws IOException {
+    return optimistic && isPlain(file) ? Optional.empty() : errors(file);
   }
 
   /** A crash of libclang would end the JVM, so a child process reads any other file first. */

@@ -61,6 +61,9 @@ public final class ClangFrontEnd {
   /** The tested file and its other files as they were read; later loads only add other entries. */
   private Optional<Read> read = Optional.empty();
 
+  /** Stands for the first reading of the tested file. */
+  private Optional<FileReading> earlier = Optional.empty();
+
   /** Until reading has failed. Clang's check then names the error, or adapts the file. */
   private boolean optimistic = true;
 
@@ -123,6 +126,18 @@ public final class ClangFrontEnd {
       MarkRequest marks,
       Path scratchDir,
       Initialisers initialisers) {
+    return loader(file, others, clangFlags, marks, scratchDir, initialisers, Optional.empty());
+  }
+
+  /** The same, but it does not read a file again if an earlier reading of it still serves. */
+  public static Function<EntryRequest, Program> loader(
+      Path file,
+      List<Path> others,
+      List<String> clangFlags,
+      MarkRequest marks,
+      Path scratchDir,
+      Initialisers initialisers,
+      Optional<FileReading> earlier) {
     requireReadable(file);
     others.forEach(ClangFrontEnd::requireReadable);
     List<Path> files = Stream.concat(Stream.of(file), others.stream()).toList();
@@ -136,7 +151,12 @@ public final class ClangFrontEnd {
     FrontEndPass.assign(scratchDir, file);
     ClangDriver driver = driver(language, tools.clang(), scratchDir);
     ClangFrontEnd frontEnd = new ClangFrontEnd(tools, driver, scratchDir, initialisers);
-    return entries -> frontEnd.load(files, given, marks, entries);
+    return entries -> {
+      FileReading.Request wanted = new FileReading.Request(file, clangFlags, marks, entries);
+      frontEnd.earlier =
+          earlier.filter(it -> frontEnd.read.isEmpty() && others.isEmpty() && it.serves(wanted));
+      return frontEnd.load(files, given, marks, entries);
+    };
   }
 
   private Program load(
@@ -188,6 +208,11 @@ public final class ClangFrontEnd {
   private Read read(List<Path> files, ClangFlags given, MarkRequest marks, EntryRequest entries)
       throws IOException {
     Path file = files.getFirst();
+    if (optimistic && earlier.isPresent()) {
+      requireFunctions(file, earlier.get().unit.model());
+      earlier.get().writeRules(scratchDir);
+      return new Read(earlier.get().sources, earlier.get().unit, List.of());
+    }
     CheckedSources sources = CheckedSources.of(files, driver, given, scratchDir, optimistic);
     ReadSource unit =
         SourceReader.ofUnit(tools, driver, sources, marks, files.size() == 1, entries)

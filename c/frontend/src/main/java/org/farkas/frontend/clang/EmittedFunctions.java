@@ -48,8 +48,16 @@ public final class EmittedFunctions {
 
   private EmittedFunctions() {}
 
-  /** Those with a body in the user's files that the program lacks. */
-  public static List<UnmarkedCode> missingIn(Program program) {
+  /**
+   * Those with a body in the user's files that the program lacks.
+   *
+   * @param emitted their symbols, if that compiler has compiled the file already; it runs again
+   *     only to tell where an unknown one is
+   */
+  public static List<UnmarkedCode> missingIn(Program program, Optional<Set<String>> emitted) {
+    if (emitted.filter(all -> all.stream().allMatch(it -> defines(program, it))).isPresent()) {
+      return List.of();
+    }
     Set<List<Object>> known =
         program.source().functions().stream()
             .filter(FunctionInfo::defined)
@@ -72,6 +80,10 @@ public final class EmittedFunctions {
       }
     }
     return missing;
+  }
+
+  private static boolean defines(Program program, String function) {
+    return program.source().function(function).filter(FunctionInfo::defined).isPresent();
   }
 
   /** Clang stands in for a compiler that is missing, or that needs more of the build's flags. */

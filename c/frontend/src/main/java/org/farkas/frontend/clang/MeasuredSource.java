@@ -11,12 +11,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerScope;
+import org.farkas.base.Category;
+import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.LargeStack;
@@ -142,6 +146,13 @@ public record MeasuredSource(
     }
   }
 
+  /**
+   * Asks for the reading that the front end would make of the same C file.
+   *
+   * @param request its flags replace the others, so they must give the same text
+   */
+  public record Sharing(FileReading.Request request, Consumer<FileReading> receiver) {}
+
   public MeasuredSource withoutCalls() {
     return new MeasuredSource(model, text, sites, language, flags, Optional.empty(), mutants);
   }
@@ -153,26 +164,61 @@ public record MeasuredSource(
    * @throws DiagnosticException if clang cannot read it
    */
   public static Optional<MeasuredSource> read(Request request, Path scratch) throws IOException {
+    return read(request, Optional.empty(), scratch);
+  }
+
+  /** The same, and shares the preprocessed text and the parses with the front end. */
+  public static Optional<MeasuredSource> read(
+      Request request, Optional<Sharing> sharing, Path scratch) throws IOException {
+    try {
+      return read(request, sharing, scratch, /* optimistic= */ true);
+    } catch (DiagnosticException e) {
+      if (request.language() != Language.C || e.diagnostic().category() == Category.RESOURCES) {
+        throw e;
+      }
+      // Clang's check names the error, or adapts the file.
+      return read(request, sharing, scratch, /* optimistic= */ false);
+    }
+  }
+
+  private static Optional<MeasuredSource> read(
+      Request request, Optional<Sharing> sharing, Path scratch, boolean optimistic)
+      throws IOException {
     ClangTools tools = ClangTools.unpacked();
     ClangDriver driver = ClangFrontEnd.driver(request.language(), tools.clang(), scratch);
-    ClangFlags given = ClangFlags.withToolchain(request.language(), request.flags());
+    ClangFlags given =
+        ClangFlags.withToolchain(
+            request.language(), sharing.map(it -> it.request().flags()).orElse(request.flags()));
     CheckedSources sources = CheckedSources.scanned(request.file(), driver, given, scratch);
     if (sources.userFiles().stream().noneMatch(request.measured())) {
       return Optional.empty();
     }
     // Only C is adapted after an error, and a C++ file takes long to compile.
     if (request.language() == Language.C) {
-      sources.check(request.file());
+      sources.checkScanned(request.file(), optimistic);
     } else {
       sources.followCompiler(request.file(), true);
     }
     List<String> flags = sources.flags().preprocessed();
-    MeasuredSource source =
-        SourceReader.ofUnit(tools, driver, sources, MarkRequest.NONE, true, EntryRequest.DIRECT)
-            .readWith(
-                request.file(),
-                scratch.resolve("preprocessed"),
-                (text, unit, original) -> of(request, text, unit, original, flags, sources));
+    Path preprocessed = scratch.resolve("preprocessed");
+    SourceReader.PlacedReading<MeasuredSource> measuring =
+        (text, unit, original) -> of(request, text, unit, original, flags, sources);
+    MeasuredSource source;
+    if (sharing.isEmpty()) {
+      source =
+          SourceReader.ofUnit(tools, driver, sources, MarkRequest.NONE, true, EntryRequest.DIRECT)
+              .readWith(request.file(), preprocessed, measuring);
+    } else {
+      FileReading.Request wanted = sharing.get().request();
+      Map<Path, String> hashes = FileReading.hashesOf(sources);
+      SourceReader.Both<MeasuredSource> both =
+          SourceReader.ofUnit(tools, driver, sources, wanted.marks(), true, wanted.entries())
+              .readBoth(request.file(), preprocessed, measuring);
+      both.own()
+          .map(it -> new FileReading(wanted, sources, it, hashes, scratch))
+          .ifPresent(sharing.get().receiver());
+      source = both.other();
+    }
     return Optional.of(source).filter(each -> !each.sites().isEmpty());
   }
 

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerScope;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FrontEndPass;
 import org.farkas.frontend.clang.ast.AddressIdioms;
@@ -170,17 +171,46 @@ final class SourceReader {
     return parsed(
         file,
         preprocessed,
+        (text, unit, original) -> readParsed(file, preprocessed, text, unit, original));
+  }
+
+  private ReadSource readParsed(
+      Path file, Path preprocessed, String text, TranslationUnit unit, TranslationUnit original)
+      throws IOException {
+    FurtherArguments given = entries.further();
+    FurtherArguments all = given.with(new ReadArguments(unit, text).types());
+    // The end of the file may not know an inferred type.
+    FurtherArguments further =
+        all.own().equals(given.own()) || isValid(preprocessed, text, new FurtherTypes(all))
+            ? all
+            : given;
+    return further.none()
+        ? read(file, text, unit, places(unit, original), Optional.empty())
+        : readWithFurther(file, preprocessed, text, original, new FurtherTypes(further));
+  }
+
+  /**
+   * What two readers have made of the same trees.
+   *
+   * @param own empty if {@link #read} fails; it will fail again for whoever needs the result
+   */
+  record Both<T>(T other, Optional<ReadSource> own) {}
+
+  /** Does the work of {@link #readWith} and of {@link #read} with the same parses. */
+  <T> Both<T> readBoth(Path file, Path preprocessed, PlacedReading<T> reading) throws IOException {
+    return parsed(
+        file,
+        preprocessed,
         (text, unit, original) -> {
-          FurtherArguments given = entries.further();
-          FurtherArguments all = given.with(new ReadArguments(unit, text).types());
-          // The end of the file may not know an inferred type.
-          FurtherArguments further =
-              all.own().equals(given.own()) || isValid(preprocessed, text, new FurtherTypes(all))
-                  ? all
-                  : given;
-          return further.none()
-              ? read(file, text, unit, places(unit, original), Optional.empty())
-              : readWithFurther(file, preprocessed, text, original, new FurtherTypes(further));
+          // The other reader goes first, because this one frees the nodes that it has passed.
+          T other = reading.of(text, unit, places(unit, original));
+          try {
+            return new Both<>(
+                other, Optional.of(readParsed(file, preprocessed, text, unit, original)));
+          } catch (RuntimeException e) {
+            DebugLog.failure("reading " + file + " for the searches of its functions", e);
+            return new Both<>(other, Optional.empty());
+          }
         });
   }
 

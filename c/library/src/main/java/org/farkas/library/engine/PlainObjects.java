@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Background;
+import org.farkas.base.FrontEndPass;
 import org.farkas.base.ToolRun;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.SuiteBuild;
@@ -76,13 +77,15 @@ public final class PlainObjects implements AutoCloseable {
   private ToolRun compile(Source source, String flag, Path object) {
     List<String> command = compiler.command(source.part, List.of(flag, "-w", "-c"));
     Function<List<String>, ToolRun> run =
-        more ->
-            SuiteCompiler.run(
-                Stream.of(command, more, List.of("-o", object.toString()))
-                    .flatMap(List::stream)
-                    .toList(),
-                compiler.folder(),
-                compiler.scratch());
+        more -> {
+          FrontEndPass.LIBRARY_PLAIN.countFor(compiler.folder().resolve(source.part.source()));
+          return SuiteCompiler.run(
+              Stream.of(command, more, List.of("-o", object.toString()))
+                  .flatMap(List::stream)
+                  .toList(),
+              compiler.folder(),
+              compiler.scratch());
+        };
     return source.identity.isEmpty()
         ? run.apply(List.of())
         : ObjectCache.ofUser()

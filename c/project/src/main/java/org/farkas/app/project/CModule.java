@@ -92,7 +92,7 @@ final class CModule implements Project.Source {
 
   @Override
   public long weight() {
-    return layout.root().resolve(source.file()).toFile().length();
+    return absoluteFile().toFile().length();
   }
 
   @Override
@@ -133,6 +133,7 @@ final class CModule implements Project.Source {
 
   @Override
   public Optional<Project.Done> unopened() {
+    project.linked.readings.release(absoluteFile());
     Optional<ModuleReport> report =
         project.measured.flatMap(it -> it.of(source.file(), source.name()));
     if (report.isPresent()) {
@@ -171,7 +172,7 @@ final class CModule implements Project.Source {
   }
 
   ModuleOptions options() {
-    return project.optionsOf.apply(layout.root().resolve(source.file()));
+    return project.optionsOf.apply(absoluteFile());
   }
 
   /** Whether the text of the file has a match; false if it cannot be read. */
@@ -196,8 +197,26 @@ final class CModule implements Project.Source {
     ModuleTask.checkNamed(read.opened().orElseThrow(), read.options(), layout);
   }
 
+  /** Asks the library search to share its reading of a C file that this process will open. */
+  void expectReading() {
+    if (Language.of(source.file()) == Language.C
+        && project.options.cluster().isEmpty()
+        && project.linked.candidates().isEmpty()
+        && project.functions.isEmpty()
+        && !earlier.isSkipped()
+        && stored.filter(it -> it.hasSameSources(layout.root())).isEmpty()) {
+      project.linked.readings.expect(
+          absoluteFile(), () -> request().program().request(layout.root(), options()));
+    }
+  }
+
+  private Path absoluteFile() {
+    return layout.root().resolve(source.file());
+  }
+
   /** Closes the file if it was read before its turn, and has not been opened since. */
   void release() {
+    project.linked.readings.release(absoluteFile());
     Optional.ofNullable(ahead.getAndSet(null))
         .flatMap(Read::opened)
         .ifPresent(LinkedFiles.Opened::close);
@@ -282,6 +301,8 @@ final class CModule implements Project.Source {
     try (var _ = Activity.READING.start()) {
       return new Read(
           options, ModuleState.hashes(List.of(file()), layout.root()), request(options).open());
+    } finally {
+      project.linked.readings.release(absoluteFile());
     }
   }
 

@@ -24,6 +24,7 @@ import org.farkas.app.project.callees.ProjectCode;
 import org.farkas.app.project.callees.SharedCode;
 import org.farkas.app.project.callees.StubbedCallees;
 import org.farkas.app.project.callees.ValueClasses;
+import org.farkas.app.project.library.SharedReadings;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ModuleHeader;
@@ -49,6 +50,8 @@ import org.jspecify.annotations.NullMarked;
 /** Opens the modules of a project together with the code that they call in its other files. */
 @NullMarked
 final class LinkedFiles implements AutoCloseable {
+  final SharedReadings readings = new SharedReadings();
+
   private final ProjectCode code;
   private final Policy policy;
   private final ValueClasses values;
@@ -71,8 +74,17 @@ final class LinkedFiles implements AutoCloseable {
     }
   }
 
-  /** An open module. Its program has the files that it was linked with. */
-  record Opened(ReadTask program, ClangEngine engine, StubbedCallees stubbed, ModuleCallees callees)
+  /**
+   * An open module. Its program has the files that it was linked with.
+   *
+   * @param emitted see {@link SharedReadings#emittedFor}
+   */
+  record Opened(
+      ReadTask program,
+      ClangEngine engine,
+      StubbedCallees stubbed,
+      ModuleCallees callees,
+      Optional<Set<String>> emitted)
       implements AutoCloseable {
     @Override
     public void close() {
@@ -172,7 +184,7 @@ final class LinkedFiles implements AutoCloseable {
   Opened openLinked(ReadTask program, ModuleOptions options) {
     LinkWrappers.write(program.link().texts(), code.root());
     SourceRequest request = program.request(code.root(), options);
-    ClangEngine engine = ClangEngine.open(request);
+    ClangEngine engine = ClangEngine.open(request, readings.of(request.file()));
     try {
       StubbedCallees stubbed = new StubbedCallees(code, Path.of(program.file()), engine.program());
       return new Opened(
@@ -182,7 +194,8 @@ final class LinkedFiles implements AutoCloseable {
           new ModuleCallees(
               stubbed.defined(),
               wanted -> openWith(wanted, program, engine.program(), options),
-              code.usage));
+              code.usage),
+          readings.emittedFor(request.file()));
     } catch (Deadline.Passed e) {
       engine.close();
       throw e;

@@ -126,7 +126,9 @@ record ModuleSurvey(
                     definition(
                         each, placed.apply(each.where()), program, helpers, options.criterion()))
             .toList(),
-        Stream.concat(program.unmarked().stream(), EmittedFunctions.missingIn(program).stream())
+        Stream.concat(
+                program.unmarked().stream(),
+                EmittedFunctions.missingIn(program, module.emitted()).stream())
             .map(
                 code ->
                     new Unmarked(

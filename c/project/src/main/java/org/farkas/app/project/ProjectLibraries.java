@@ -47,6 +47,7 @@ final class ProjectLibraries {
     if (wishes.mode() == LibraryOptions.Mode.OFF || (builds(project).isEmpty() && !wanted)) {
       return Optional.empty();
     }
+    project.chosen().forEach(CModule::expectReading);
     try (LibraryContext context = context(project, options, whole)) {
       Libraries.Result result = Libraries.run(context, wishes, wanted);
       attempt.filter(_ -> !whole.cancelled()).ifPresent(LibraryAttempt::remember);
@@ -108,7 +109,8 @@ final class ProjectLibraries {
             measured,
             project.all.stream().map(ModuleSource::name).collect(Collectors.toSet()),
             project.tree.isPresent(),
-            it -> open(project, linkable(project).getOrDefault(it.file(), it))),
+            it -> open(project, linkable(project).getOrDefault(it.file(), it)),
+            project.linked.readings),
         project.layout,
         options,
         it -> known.computeIfAbsent(it, project.optionsOf),

@@ -82,13 +82,15 @@ public final class SymbolTable {
    * The global symbols of an object file.
    *
    * @param strong those of the defined ones that no other file may define
+   * @param functions all that it defines, also the local ones
    */
-  public record Linkage(Set<String> defined, Set<String> strong, Set<String> needed) {}
+  public record Linkage(
+      Set<String> defined, Set<String> strong, Set<String> needed, Set<String> functions) {}
 
   /** Reads an object file. */
   public static Linkage linkageOf(Path object) throws IOException {
     ByteBuffer elf = ByteBuffer.wrap(Files.readAllBytes(object)).order(ByteOrder.LITTLE_ENDIAN);
-    Linkage all = new Linkage(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    Linkage all = new Linkage(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
     int table = (int) word(elf, 0, 0x28, 0x20);
     int sectionBytes = elf.getShort(wide(elf) ? 0x3a : 0x2e);
     for (int i = 0; i < (elf.getShort(wide(elf) ? 0x3c : 0x30) & 0xffff); i++) {
@@ -101,13 +103,17 @@ public final class SymbolTable {
             entry < start + word(elf, header, 0x20, 0x14);
             entry += symbolBytes(elf)) {
           String name = text(elf, names + elf.getInt(entry));
-          int binding = (elf.get(entry + (wide(elf) ? 4 : 12)) & 0xff) >>> 4;
+          int info = elf.get(entry + (wide(elf) ? 4 : 12)) & 0xff;
+          int binding = info >>> 4;
           boolean defined = elf.getShort(entry + (wide(elf) ? 6 : 14)) != 0;
           if (binding != 0) {
             (defined ? all.defined() : all.needed()).add(name);
           }
           if (binding == 1 && defined) {
             all.strong().add(name);
+          }
+          if ((info & 0xf) == TYPE_FUNCTION && defined) {
+            all.functions().add(name);
           }
         }
       }

@@ -46,6 +46,7 @@ public record LibraryContext(
    * @param taken the names of the project's modules and their suites
    * @param isTree false if the user names a single file
    * @param engines opens a file for the solvers
+   * @param readings takes what the searches of functions need not read again
    */
   public record Sources(
       Supplier<List<ModuleSource>> files,
@@ -53,7 +54,8 @@ public record LibraryContext(
       Predicate<Path> measured,
       Set<String> taken,
       boolean isTree,
-      Function<ModuleSource, ClangEngine> engines) {}
+      Function<ModuleSource, ClangEngine> engines,
+      SharedReadings readings) {}
 
   @Override
   public void close() {

@@ -11,10 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
+import org.farkas.app.GeneratedFrom;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.FrontEndPass;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.ClangFlags;
@@ -47,6 +49,9 @@ record LibraryFile(
   private static final int CHECKS_IN_COMPILE_TIME = 7;
 
   private static final long LEAST_CHECK_MILLIS = 5_000;
+
+  /** Readings are shared while this many times the elapsed time is left for compiling. */
+  private static final int SHARING_DIVISOR = 2;
 
   /**
    * Compiles each file once. Their slots start at some number.
@@ -81,6 +86,7 @@ record LibraryFile(
             i -> {
               requireTime(time);
               List<ModuleSource> batch = read.get(i).batch;
+              FrontEndPass.LIBRARY.countFor(context.root().resolve(batch.getFirst().file()));
               if (read.get(i).text.isEmpty()) {
                 return unmarked(batch.getFirst(), context);
               }
@@ -108,6 +114,15 @@ record LibraryFile(
     GenerateOptions options = context.of(first).general();
     Language language = Language.of(first.file());
     boolean searches = context.options().writesSuites();
+    Path file = context.root().resolve(first.file());
+    // The reading for the searches of functions takes longer, and must not cost the library.
+    Optional<MeasuredSource.Sharing> sharing =
+        context.options().deterministic()
+                || time.elapsedMillis() < time.remainingMillis() / SHARING_DIVISOR
+            ? context.sources().readings().sharing(file)
+            : Optional.empty();
+    Path scratch = context.newFolder();
+    FrontEndPass.assign(scratch, file);
     Optional<MeasuredSource> text;
     try (var _ = Activity.READING.start()) {
       text =
@@ -115,14 +130,17 @@ record LibraryFile(
               new MeasuredSource.Request(
                   new FileBatches(context).file(batch),
                   language,
-                  checkedFlags(first, context),
+                  language == Language.C
+                      ? new GeneratedFrom(context.root()).flags(checkedFlags(first, context))
+                      : checkedFlags(first, context),
                   options.criterion().onRequest(),
                   context.sources().measured(),
                   searches && language == Language.C,
                   searches && options.work().strengthen()
                       ? MeasuredSource.Mutated.OWN_FUNCTIONS
                       : MeasuredSource.Mutated.NOTHING),
-              context.newFolder());
+              sharing,
+              scratch);
     }
     if (batch.size() == 1 || text.filter(it -> !FileBatches.mixesFunctions(it)).isPresent()) {
       return List.of(new Read(batch, text));

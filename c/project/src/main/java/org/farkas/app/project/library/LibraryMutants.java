@@ -20,6 +20,7 @@ import org.farkas.app.project.library.OpenLibrary.Mutable;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.FrontEndPass;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibrarySearch;
@@ -119,12 +120,13 @@ final class LibraryMutants {
         IntStream.range(first, first + part.source().mutants().size())
             .filter(i -> functions.test(owners.get(i)))
             .toArray();
+    if (own.length == 0) {
+      return Optional.empty();
+    }
+    FrontEndPass.LIBRARY_MUTANTS.countFor(part.source().model().file());
     Optional<Path> object;
     try {
-      object =
-          own.length == 0
-              ? Optional.empty()
-              : LibraryObject.mutated(part.source(), part.rest(), first, time, scratch);
+      object = LibraryObject.mutated(part.source(), part.rest(), first, time, scratch);
     } catch (DiagnosticException e) {
       DebugLog.log("a file gets no mutants: %s", e.diagnostic().message());
       return Optional.empty();

@@ -106,6 +106,7 @@ final class LibraryRun {
   LibraryReport run(LibrarySeeds seeds, LongSupplier searchMillis, LibraryCredit credit)
       throws IOException {
     Measurement into = credit.coverage();
+    context.sources().readings().addObjects(library, trial.plainObjects);
     Set<String> dropped = new HashSet<>(judge());
     if ((changes.isEmpty() || !dropped.isEmpty()) && context.options().writesSuites()) {
       record.remove(team.deleted(), true);

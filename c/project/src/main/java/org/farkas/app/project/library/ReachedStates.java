@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
 import org.farkas.app.project.existing.SandboxedCalls;
+import org.farkas.base.FrontEndPass;
 import org.farkas.emit.request.OtherFile;
+import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.testcase.recorded.RecordedCalls;
@@ -70,7 +72,9 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
             .stubHeader()
             .map(it -> new String(it.content(), StandardCharsets.ISO_8859_1))
             .orElse("");
-    List<String> flags = new ArrayList<>(library.files.get(index).measured().orElseThrow().flags());
+    MeasuredSource source = library.files.get(index).measured().orElseThrow();
+    FrontEndPass.LIBRARY_STATES.countFor(source.model().file());
+    List<String> flags = new ArrayList<>(source.flags());
     flags.add(OtherFile.RENAMES_MAIN);
     return LibraryObject.plain(stubs + text, flags, library.context.newFolder()).toString();
   }
