@@ -2,12 +2,13 @@ package org.farkas.app;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.farkas.base.Budget;
 import org.farkas.cfg.CallGraph;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.stubs.StubFailures;
+import org.farkas.model.Mutant;
 import org.farkas.search.StrategyResult;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.NativeRunner;
@@ -52,8 +53,8 @@ public interface UnitSearcher {
       SuiteStrengthener.Request request,
       Supplier<Budget> budget);
 
-  /** Builds mutants only for these functions. */
-  void keepMutantsOf(Set<String> functions);
+  /** Builds only some mutants. No run reaches the others. */
+  void keepMutants(Predicate<Mutant> wanted);
 
   /** A new machine for the whole program. */
   Machine machine();

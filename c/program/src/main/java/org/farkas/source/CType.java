@@ -229,6 +229,16 @@ public sealed interface CType {
     public int alignBytes() {
       return 1;
     }
+
+    /** Whether it has parameters, and all are numbers or, if that is allowed, pointers to them. */
+    public boolean takesNumbers(boolean orArrays) {
+      return !parameters.isEmpty()
+          && parameters.stream()
+              .allMatch(
+                  it ->
+                      it.isNumber()
+                          || (orArrays && it instanceof Pointer data && data.pointee().isNumber()));
+    }
   }
 
   /**

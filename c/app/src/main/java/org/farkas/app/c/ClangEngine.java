@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -60,6 +61,7 @@ import org.farkas.ir.Module;
 import org.farkas.job.Delivered;
 import org.farkas.job.SuiteUnit;
 import org.farkas.model.Assumption;
+import org.farkas.model.Mutant;
 import org.farkas.proof.query.Outcome;
 import org.farkas.proof.query.Unit;
 import org.farkas.replay.build.NarrowTarget;
@@ -628,8 +630,8 @@ public final class ClangEngine implements UnitEngine {
   }
 
   @Override
-  public void keepMutantsOf(Set<String> functions) {
-    program.mutated().keepOnly(functions);
+  public void keepMutants(Predicate<Mutant> wanted) {
+    mutated.keepOnly(wanted);
   }
 
   /** What the user should know about the format of the suites before a run. */

@@ -1,12 +1,14 @@
 package org.farkas.app.c;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.Deadline;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Module;
+import org.farkas.model.Mutant;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
@@ -23,6 +25,12 @@ final class MutatedModule {
   MutatedModule(Program program) {
     this.program = program;
     this.omitted = program.source().mutants().isEmpty();
+  }
+
+  /** Leaves out the other mutants. If none is left, nothing is built. */
+  synchronized void keepOnly(Predicate<Mutant> wanted) {
+    program.mutated().keepOnly(wanted);
+    omitted |= program.source().mutants().stream().noneMatch(wanted);
   }
 
   /** Gives it up if its build would take longer. Returns whether it does. */

@@ -23,6 +23,7 @@ import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.TranslationUnit;
@@ -93,8 +94,10 @@ public record MeasuredSource(
    * A function with a body.
    *
    * @param internal whether it has internal linkage
+   * @param takesNumbers whether it is a C function that takes only numbers and arrays of them
    */
-  public record Definition(String name, String qualifiedName, SourceSpan where, boolean internal)
+  public record Definition(
+      String name, String qualifiedName, SourceSpan where, boolean internal, boolean takesNumbers)
       implements SourceFunction {
     @Override
     public boolean fileLocal() {
@@ -259,7 +262,7 @@ public record MeasuredSource(
     finder.function(name, node);
     finder.finish();
     List<Definition> functions =
-        List.of(new Definition(name, name, places.whereNamed(node), false));
+        List.of(new Definition(name, name, places.whereNamed(node), false, false));
     Model model =
         new Model(
             file, functions, finder.decisions(), finder.conditions(), finder.switches(), List.of());
@@ -286,6 +289,7 @@ public record MeasuredSource(
     List<AstNode> all =
         declarations.map(CppDeclarations::definitions).orElseGet(() -> definitions(unit));
     List<AstNode> measured = new ArrayList<>();
+    CTypeReader types = new CTypeReader(unit);
     for (AstNode node : all) {
       SourceSpan where = original.whereNamed(node);
       if (request.measured().test(Path.of(where.file()))) {
@@ -297,7 +301,11 @@ public record MeasuredSource(
                 name,
                 qualified,
                 where,
-                clang_getCursorLinkage(node.cursor()) != CXLinkage_External));
+                clang_getCursorLinkage(node.cursor()) != CXLinkage_External,
+                !cpp
+                    && DeclarationDescriber.function(node, types, false, where)
+                        .type()
+                        .takesNumbers(/* orArrays= */ true)));
         boolean mutates =
             !cpp
                 || request.mutated() == Mutated.ALL

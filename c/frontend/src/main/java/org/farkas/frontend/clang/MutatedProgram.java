@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.farkas.base.DebugLog;
 import org.farkas.base.FrontEndPass;
@@ -18,6 +18,7 @@ import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Module;
 import org.farkas.ir.MutantSwitch;
+import org.farkas.model.Mutant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -57,10 +58,10 @@ public final class MutatedProgram {
     this.preamble = recipe.preamble();
   }
 
-  /** Leaves out the mutants of all other functions, unless the program is built already. */
-  public synchronized void keepOnly(Set<String> functions) {
+  /** Leaves out all other mutants, unless the program is built already. */
+  public synchronized void keepOnly(Predicate<Mutant> wanted) {
     if (module == null) {
-      text.keepOnly(functions);
+      text.keepOnly(wanted);
     }
   }
 

@@ -116,7 +116,8 @@ final class CModule implements Project.Source {
   /** Whether library tests cover all of a file that has no suite of its own. */
   private boolean needsNoSearch() {
     return project.measured.filter(it -> isNew() && it.isComplete(source.file())).isPresent()
-        && requestedInstances().isEmpty();
+        && requestedInstances().isEmpty()
+        && (Language.of(source.file()) == Language.CPP || !project.hasOtherConfigurations(source));
   }
 
   /** The values of {@code --instantiate}, which only a search of the file itself can satisfy. */

@@ -116,9 +116,33 @@ final class MeasuredModules {
     return HEADER_COMPILATIONS * models.headerMillis(file);
   }
 
-  /** Whether opening a C++ file would add nothing. A C file always gets its suite. */
+  /** Whether opening a file would add nothing. */
   boolean isComplete(Path file) {
-    return Language.of(file) == Language.CPP && targetsLeft(file).equals(Optional.of(0));
+    return targetsLeft(file).equals(Optional.of(0))
+        && (Language.of(file) == Language.CPP || !hasOtherWork(file));
+  }
+
+  /**
+   * Whether a C file must be opened although library tests cover it: for a search of faults or
+   * mutants, for the user's options, or to report the functions of headers and those that only the
+   * build's compiler knows.
+   */
+  private boolean hasOtherWork(Path file) {
+    MeasuredSource.Model model = models.of(file).orElseThrow();
+    ModuleOptions options = optionsOf(file);
+    return options.hasExtraResults()
+        || options.hasSeeds()
+        || !options.sections().options().isEmpty()
+        || !options.sections().claims().isEmpty()
+        || model.functions().stream()
+            .anyMatch(
+                it ->
+                    (it.takesNumbers() && !it.internal())
+                        || options.library().orElseThrow().testsPoorly(it.name())
+                        || !fileOf(it).equals(file))
+        || project.linked.readings.emittedFor(project.root().resolve(file)).stream()
+            .flatMap(Set::stream)
+            .anyMatch(it -> model.function(it).isEmpty());
   }
 
   /** The result of a source file that is not opened; empty if it belongs to no library. */

@@ -2,7 +2,6 @@ package org.farkas.frontend.clang.mutants;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -129,9 +128,9 @@ public final class MutatedText {
         CPP_SWITCH);
   }
 
-  /** Leaves out the mutants of all other functions. */
-  public void keepOnly(Set<String> functions) {
-    changes.removeIf(each -> !functions.contains(each.mutant().function()));
+  /** Leaves out all other mutants. */
+  public void keepOnly(Predicate<Mutant> wanted) {
+    changes.removeIf(each -> !wanted.test(each.mutant()));
   }
 
   /** What a text with switches must declare first. */

@@ -18,7 +18,6 @@ import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
-import org.farkas.job.existing.Measurement;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
@@ -26,7 +25,6 @@ import org.farkas.library.engine.LibraryProgram;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.source.language.Language;
-import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -67,14 +65,7 @@ public final class Libraries {
         unjudged.stream().map(StoredLibrary::language).collect(Collectors.toSet());
     this.taken = new HashSet<>(context.sources().taken());
     this.result =
-        new Result(
-            new ArrayList<>(),
-            new LibraryCredit(
-                new Measurement(context.root()),
-                new ArrayList<>(),
-                new RecordedCalls(),
-                new ArrayList<>()),
-            new MeasuredFiles());
+        new Result(new ArrayList<>(), LibraryCredit.empty(context.root()), new MeasuredFiles());
     unjudged.forEach(it -> taken.add(it.unit()));
   }
 

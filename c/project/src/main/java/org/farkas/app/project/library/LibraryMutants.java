@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.project.library.OpenLibrary.Mutable;
+import org.farkas.app.project.module.LibraryKills;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
@@ -24,6 +25,7 @@ import org.farkas.base.FrontEndPass;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibrarySearch;
+import org.farkas.model.Mutant;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,6 +45,9 @@ final class LibraryMutants {
 
   /** For each mutant, its function. */
   private final List<String> owners = new ArrayList<>();
+
+  /** For each mutant, its {@link LibraryKills#key}. */
+  private final List<Mutant> keys = new ArrayList<>();
 
   private final BitSet wanted = new BitSet();
   private final BitSet killed = new BitSet();
@@ -70,6 +75,9 @@ final class LibraryMutants {
       each.source()
           .mutants()
           .forEach(it -> mutants.owners.add(names.apply(it.mutant().function())));
+      each.source()
+          .mutants()
+          .forEach(it -> mutants.keys.add(LibraryKills.key(it.mutant(), context.layout())));
       starts.add(mutants.owners.size());
     }
     Budget time = context.options().deterministic() ? context.whole() : context.time(allowed);
@@ -155,8 +163,16 @@ final class LibraryMutants {
         killed.cardinality(), wanted.cardinality(), survivors.cardinality());
   }
 
+  /** What the direct searches need to know. */
+  LibraryKills kills() {
+    return new LibraryKills(
+        killed.stream().mapToObj(keys::get).toList(),
+        survivors.stream().mapToObj(keys::get).toList(),
+        weaklyTested());
+  }
+
   /** The functions with the greatest shares of survivors, as many as direct tests have time for. */
-  List<String> weaklyTested() {
+  private List<String> weaklyTested() {
     Map<String, Long> alive = byFunction(survivors);
     Map<String, Long> dead = byFunction(killed);
     List<String> weak = new ArrayList<>();

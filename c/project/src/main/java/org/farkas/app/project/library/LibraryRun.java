@@ -214,6 +214,7 @@ final class LibraryRun {
                 changed.and(_ -> context.options().existing().isEmpty()),
                 millis);
     credit.unseen().addAll(left.unseen());
+    credit.kills().add(left.kills());
     blockingType = left.blockingType();
   }
 

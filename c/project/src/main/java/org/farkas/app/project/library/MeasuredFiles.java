@@ -8,14 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.frontend.clang.MeasuredSource;
-import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
 
 /** The decisions of the files that library suites have measured, and of their public headers. */
 @NullMarked
 public final class MeasuredFiles {
   private final List<MeasuredSource.Model> all = new ArrayList<>();
-  private final Map<Path, DecisionModel> byFile = new HashMap<>();
+  private final Map<Path, MeasuredSource.Model> byFile = new HashMap<>();
 
   private final Map<Path, Long> headerMillis = new HashMap<>();
 
@@ -40,7 +39,7 @@ public final class MeasuredFiles {
   }
 
   /** One that has the functions of a source file, which is named from the root. */
-  public Optional<DecisionModel> of(Path file) {
+  public Optional<MeasuredSource.Model> of(Path file) {
     return Optional.ofNullable(byFile.get(file));
   }
 }

@@ -12,6 +12,7 @@ import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.project.module.LibraryKills;
 import org.farkas.base.Budget;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.library.text.LibraryTest;
@@ -38,7 +39,7 @@ record SearchRounds(
    * @param unseen the functions whose effects the new tests do not show well
    * @param blockingType the most needed type that no test can build; may be empty
    */
-  record Result(List<String> unseen, String blockingType) {}
+  record Result(List<String> unseen, LibraryKills kills, String blockingType) {}
 
   /**
    * If the search stalls before a constructor, it goes on with the arguments that a solver finds.
@@ -87,7 +88,6 @@ record SearchRounds(
       mutants.take(found);
     }
     return new Result(
-        Stream.concat(unseen.stream(), mutants.weaklyTested().stream()).distinct().toList(),
-        library.api().mostNeeded(found.unmade(), openSlots).orElse(""));
+        unseen, mutants.kills(), library.api().mostNeeded(found.unmade(), openSlots).orElse(""));
   }
 }

@@ -119,7 +119,7 @@ final class FunctionSearch implements SearchPasses.Unit {
     this.options = module.options.of(name);
     this.time = time;
     this.provedFromCallers = provedFromCallers;
-    this.scope = module.ledger(module.scopeOf(name));
+    this.scope = module.searchLedger(module.scopeOf(name));
     this.store = new FunctionStore(module, name, options, scope);
     this.policy = policy;
     long checkMillis =
@@ -249,17 +249,18 @@ final class FunctionSearch implements SearchPasses.Unit {
     boolean helper = module.helpers.isHelper(name);
     return undecided.stream()
         .filter(target -> !module.settled.contains(target))
+        .filter(target -> passes() == 0 || !module.isCoveredByLibrary(target))
         .filter(
             target ->
                 !module.helpers.isSearchedThroughCallers(target.function())
-                    || !isCoveredByOthers(target))
+                    || !module.coverage.covers(target))
         .filter(target -> !helper || !provedFromCallers.test(target))
         .toList();
   }
 
   @Override
   public boolean isCoveredByOthers(Target target) {
-    return module.coverage.covers(target);
+    return module.coverage.covers(target) || module.isCoveredByLibrary(target);
   }
 
   private boolean owns(Target target) {
@@ -388,6 +389,7 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   private Stream<Candidate> rawTests() {
     return result.tests().stream()
+        .filter(_ -> strengthening.deliversTests)
         .filter(test -> !simple.contains(test.inputs()) && !module.kept.contains(test.inputs()));
   }
 

@@ -26,6 +26,9 @@ import org.jspecify.annotations.NullMarked;
 final class FunctionStrengthening {
   private static final int MAX_SPARE_TESTS = 40;
 
+  /** See {@link OpenModule#deliversTestsOf}. */
+  final boolean deliversTests;
+
   private final OpenModule module;
   private final String name;
   private final GenerateOptions options;
@@ -42,6 +45,7 @@ final class FunctionStrengthening {
     this.steps = steps;
     this.module = module;
     this.name = name;
+    this.deliversTests = module.deliversTestsOf(name);
     this.options = module.options.of(name);
     this.scope = scope;
     this.time = time;
@@ -107,7 +111,7 @@ final class FunctionStrengthening {
   }
 
   private FunctionResult run(FunctionResult before, StrengtheningTime limits) {
-    if (!options.work().strengthen()) {
+    if (!options.work().strengthen() || !deliversTests) {
       return before;
     }
     int own = before.tests().size();

@@ -1,6 +1,7 @@
 package org.farkas.app.project.module;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.farkas.job.existing.Measurement;
@@ -20,16 +21,28 @@ public record LibraryCredit(
     Measurement coverage,
     List<ModuleReport.RankedFinding> findings,
     RecordedCalls calls,
-    List<String> unseen) {
+    List<String> unseen,
+    LibraryKills kills) {
+  /** One to which the libraries of a project add. */
+  public static LibraryCredit empty(Path root) {
+    return new LibraryCredit(
+        new Measurement(root),
+        new ArrayList<>(),
+        new RecordedCalls(),
+        new ArrayList<>(),
+        LibraryKills.empty());
+  }
+
   /** The part that an executor needs for one module. */
   public record Packed(
       MeasurementFile coverage,
       List<ModuleReport.RankedFinding> findings,
       List<RecordedCalls.OfFunction> calls,
-      List<String> unseen) {
+      List<String> unseen,
+      LibraryKills kills) {
     public LibraryCredit at(Path root) {
       LibraryCredit credit =
-          new LibraryCredit(new Measurement(root), findings, new RecordedCalls(), unseen);
+          new LibraryCredit(new Measurement(root), findings, new RecordedCalls(), unseen, kills);
       coverage.addTo(credit.coverage);
       calls.forEach(it -> it.calls().forEach(call -> credit.calls.add(it.function(), call)));
       return credit;
@@ -40,7 +53,12 @@ public record LibraryCredit(
   public Packed packed(Set<Path> files, List<String> functions) {
     MeasurementFile file = MeasurementFile.of(coverage, Set.of());
     file.files().keySet().removeIf(it -> !files.contains(coverage.root().resolve(it)));
-    return new Packed(file, findings, calls.named(functions), unseen);
+    return new Packed(file, findings, calls.named(functions), unseen, kills.in(functions));
+  }
+
+  /** Whether a function needs direct tests even if library tests cover it. */
+  public boolean testsPoorly(String function) {
+    return unseen.contains(function) || kills.weaklyTested().contains(function);
   }
 
   /** While library tests fail, no other tests are searched for their targets. */

@@ -143,9 +143,10 @@ public final class ModuleRun {
 
   /** What the committed suite covers decides what is left to search. */
   private void open() {
-    module.engine.keepMutantsOf(Set.copyOf(module.functions));
     judged.ifPresent(_ -> module.status(time, "measuring its suite"));
     module.keep(new KeptSuite(module, judged, options, time), options.policy());
+    Set<String> own = Set.copyOf(module.functions);
+    module.engine.keepMutants(it -> own.contains(it.function()) && module.wants(it));
     if (options.onlyMeasures()) {
       return;
     }
@@ -460,6 +461,7 @@ public final class ModuleRun {
     time.together(
         () -> {
           if (due(Stage.STRENGTHENING).stream()
+              .filter(each -> module.deliversTestsOf(each.name()))
               .flatMap(each -> each.result().tests().stream())
               .anyMatch(
                   test ->
@@ -475,7 +477,11 @@ public final class ModuleRun {
   /** Functions share the time by their numbers of tests. */
   private void strengthen(List<FunctionSearch> due) {
 
-    time.polish(STRENGTHENING_PART, due, ModuleRun::tests, FunctionSearch::strengthen);
+    time.polish(
+        STRENGTHENING_PART,
+        due.stream().filter(it -> module.deliversTestsOf(it.name())).toList(),
+        ModuleRun::tests,
+        FunctionSearch::strengthen);
   }
 
   /** Only the functions with new tests look for others. */
@@ -526,6 +532,7 @@ public final class ModuleRun {
         && !options.policy().replays()
         && judged.isEmpty()
         && !searches.isEmpty()
+        && module.needsSuite()
         && !module.waitsForLibrary()) {
       String file = module.paths.file().toString();
       changes.add(

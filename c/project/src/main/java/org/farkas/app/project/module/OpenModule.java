@@ -2,15 +2,12 @@ package org.farkas.app.project.module;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.StoredPaths;
@@ -38,7 +35,6 @@ import org.farkas.schedule.Progress;
 import org.farkas.search.Corpus;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.portfolio.Strategy;
-import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.language.Language.Trait;
 import org.farkas.testcase.InputVector;
@@ -58,7 +54,6 @@ public final class OpenModule implements ModuleCode {
 
   private static final long SEEDS_MILLIS = 600_000;
   private static final int MANY_TARGETS = 60;
-  private static final int FEW_TARGETS = 20;
 
   final String name;
 
@@ -97,10 +92,12 @@ public final class OpenModule implements ModuleCode {
   private Optional<ExistingCoverage> existing;
   private @Nullable KeptSuite suite;
   private final TargetKeys keys;
-  private final Set<String> direct;
 
-  /** By function, its targets that the project's own tests leave; empty without library tests. */
-  private final Map<String, Long> gaps;
+  /** Empty without library tests, and in C++, where further searches cost too much. */
+  private final Optional<LibraryGap> gap;
+
+  /** Whether tests get their values from all mutants, also from those that library tests kill. */
+  private boolean needsAllMutants;
 
   private @Nullable StoredRoles roles;
   private @Nullable String programHash;
@@ -137,57 +134,17 @@ public final class OpenModule implements ModuleCode {
 
     this.existing = options.otherTests(engine.source());
     this.helpers = StaticHelpers.of(engine.program());
-    this.gaps = options.library().isPresent() ? gapsWithoutLibrary() : Map.of();
-    this.direct = testedDirectly();
+    this.gap =
+        options
+            .library()
+            .filter(_ -> !has(Trait.SLOW_BUILDS))
+            .map(it -> new LibraryGap(this, it, existing.orElseThrow()));
     this.coverage =
         new ModuleCoverage(
-            ledger(Set.copyOf(functions)), ModuleCosts.of(engine.source().language()));
+            searchLedger(Set.copyOf(functions)), ModuleCosts.of(engine.source().language()));
     this.keys = new TargetKeys(engine.source());
     Path root = layout.resolve(ProjectLayout.function(name, "f")).relativize(layout.root());
     this.paths = new StoredPaths(root.toString(), source.file(), others, source.flags());
-  }
-
-  private Map<String, Long> gapsWithoutLibrary() {
-    return targets().without(existing.orElseThrow(), Set.copyOf(functions)).targets().stream()
-        .collect(Collectors.groupingBy(Target::function, Collectors.counting()));
-  }
-
-  /**
-   * The functions that get direct tests even if library tests cover them: those of numbers, whose
-   * limits and faults a solver finds best, those whose effects library tests do not show well, and
-   * the smallest one, so that each file has its suite. In C++, such tests cost too much.
-   */
-  private Set<String> testedDirectly() {
-    if (has(Trait.SLOW_BUILDS)) {
-      return Set.of();
-    }
-
-    List<String> all = functions.stream().filter(gaps::containsKey).toList();
-    return Stream.concat(
-            all.stream()
-                .filter(
-                    it ->
-                        (!helpers.isHelper(it) && takesNumbers(it))
-                            || options.library().orElseThrow().unseen().contains(it)),
-            all.stream()
-                .min(
-                    Comparator.comparing(helpers::isHelper)
-                        .thenComparing(it -> gaps.getOrDefault(it, 0L)))
-                .stream())
-        .collect(Collectors.toSet());
-  }
-
-  /** A small function may also take arrays of them. */
-  private boolean takesNumbers(String function) {
-    List<CType> types = engine.source().function(function).orElseThrow().type().parameters();
-    return !types.isEmpty()
-        && types.stream()
-            .allMatch(
-                it ->
-                    it.isNumber()
-                        || (gaps.getOrDefault(function, 0L) <= FEW_TARGETS
-                            && it instanceof CType.Pointer data
-                            && data.pointee().isNumber()));
   }
 
   /** The faults that library tests reach in the files of its functions. */
@@ -205,6 +162,8 @@ public final class OpenModule implements ModuleCode {
   void keep(KeptSuite reviewed, SuitePolicy policy) {
     boolean checks = policy.checks();
     suite = reviewed;
+    // Library kills neither count as verdicts nor let a committed test go.
+    needsAllMutants = policy.prune() || !chosen.named().isEmpty() || !targets().mutants().isEmpty();
     // A Test-Comp suite cannot hold the tests of other functions, or edited ones.
     if (!reviewed.measured().isEmpty() && !options.general().testComp()) {
       existing =
@@ -216,7 +175,7 @@ public final class OpenModule implements ModuleCode {
                       .toList()));
       coverage =
           new ModuleCoverage(
-              ledger(Set.copyOf(functions)), ModuleCosts.of(engine.source().language()));
+              searchLedger(Set.copyOf(functions)), ModuleCosts.of(engine.source().language()));
     }
     if (reviewed.exists()) {
       Ledger all = targets();
@@ -365,12 +324,39 @@ public final class OpenModule implements ModuleCode {
     return existing.isEmpty()
         || options.hasWholeSearch(function)
         || chosen.named().contains(function)
-        || (!has(Trait.SLOW_BUILDS)
-            && ((options.library().isPresent() && options.existing().isEmpty())
-                || gaps.containsKey(function)))
-        || !ledger(scopeOf(function)).targets().isEmpty()
+        || !isEmpty(searchLedger(scopeOf(function)))
         || hasStoredResult(function)
-        || suite().hasTestsOf(function);
+        || suite().hasTestsOf(function)
+        || !suite().otherInputsOf(function).isEmpty();
+  }
+
+  /** Whether existing tests leave anything for its suite to cover. */
+  boolean needsSuite() {
+    return !isEmpty(ledger(Set.copyOf(functions)));
+  }
+
+  private static boolean isEmpty(Ledger ledger) {
+    return ledger.targets().isEmpty() && ledger.pairs().isEmpty() && ledger.mutants().isEmpty();
+  }
+
+  /** Whether direct tests are to kill a mutant. */
+  boolean wants(Mutant mutant) {
+    return needsAllMutants || gap.map(it -> it.leaves(mutant)).orElse(true);
+  }
+
+  /** False if a function is searched only for faults, so that the suite gets none of its tests. */
+  boolean deliversTestsOf(String function) {
+    return needsAllMutants || gap.map(it -> it.needsTests(scopeOf(function))).orElse(true);
+  }
+
+  /** Whether the tests of a function can reach mutants that survive this run's library tests. */
+  boolean reachesSurvivors(String function) {
+    return gap.filter(it -> it.hasSurvivors(scopeOf(function))).isPresent();
+  }
+
+  /** Whether a target of a {@link #searchLedger} needs no test. */
+  boolean isCoveredByLibrary(Target target) {
+    return gap.filter(it -> it.covers(target)).isPresent();
   }
 
   /** Whether the build of the fuzzer pays before any function has stalled. */
@@ -415,6 +401,15 @@ public final class OpenModule implements ModuleCode {
 
   /** The targets of some functions, without those that existing tests cover. */
   Ledger ledger(Set<String> scope) {
+    return ledger(scope, gap.map(it -> it.unseen).orElse(Set.of()));
+  }
+
+  /** The same with the targets that are searched only for faults and mutants near them. */
+  Ledger searchLedger(Set<String> scope) {
+    return ledger(scope, gap.map(it -> it.searchedAgain).orElse(Set.of()));
+  }
+
+  private Ledger ledger(Set<String> scope, Set<String> direct) {
     Ledger all = Ledger.of(engine.source(), options.general().criterion(), scope);
     return existing.map(it -> all.without(it, direct)).orElse(all);
   }

@@ -113,7 +113,7 @@ final class ProofsAgainstTests {
   /** Compares the proofs of this run with its tests, and reports all contradictions. */
   ExitStatus report(Map<String, FunctionSearch> searches) {
     List<Contradiction> all = new ArrayList<>(ofExistingTests);
-    Ledger ledger = module.ledger(Set.copyOf(module.functions));
+    Ledger ledger = module.searchLedger(Set.copyOf(module.functions));
     List<String> units = new ArrayList<>();
     for (FunctionSearch search : searches.values()) {
       for (Candidate test : search.result().tests()) {

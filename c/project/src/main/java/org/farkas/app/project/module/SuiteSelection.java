@@ -140,7 +140,9 @@ final class SuiteSelection {
       if (adds || !test.clean() || module.kept.contains(test.inputs())) {
         needed.add(test);
       }
-      if (adds
+      boolean killsSurvivors =
+          !test.kills().isEmpty() && module.reachesSurvivors(test.inputs().kind().unit());
+      if ((adds || killsSurvivors)
           && (module.suite().polishes()
               || !module.suite().hasTestsOf(test.inputs().kind().unit()))) {
         first.add(test.inputs().kind().unit());
