@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,6 +26,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Counts the compiler processes of a run. */
 @WithoutLibrarySearch
 class RepeatedWorkTest extends CommandLineFixture {
+  private static final String GAUGE =
+      """
+      #include <stdlib.h>
+      struct gauge { int level; };
+      struct gauge *gauge_new(void) { return calloc(1, sizeof(struct gauge)); }
+      void gauge_free(struct gauge *g) { free(g); }
+      int gauge_set(struct gauge *g, unsigned char n) { return n > 9 ? -1 : (g->level = n); }
+      int gauge_level(const struct gauge *g) { return g->level; }
+      """;
+
   private final StringWriter log = new StringWriter();
 
   @BeforeEach
@@ -86,6 +97,33 @@ class RepeatedWorkTest extends CommandLineFixture {
     assertThat(processes(" -x c "))
         .filteredOn(line -> !line.matches(".*( -E |farkas-entries|harness\\.c|/models/).*"))
         .hasSize(4);
+  }
+
+  @Test
+  @InTier(Tier.GATE)
+  void aCFileThatLibraryTestsCoverIsCompiledThreeTimes() throws IOException {
+    Path file = source(GAUGE);
+
+    assertThat(passes(file, "--library=on"))
+        .isEqualTo("{PARSE=2, LIBRARY=1, LIBRARY_MUTANTS=1, LIBRARY_PLAIN=1}");
+    assertThat(folder.resolve("out/tests/test_unit.c")).doesNotExist();
+  }
+
+  @Test
+  @InTier(Tier.GATE)
+  void theDirectSearchesShareTheReadingOfTheLibrarySearch() throws IOException {
+    Path file =
+        source(GAUGE + "static int mode;\nint gauge_mode(void) { return mode == 3 ? 5 : 6; }\n");
+
+    assertThat(passes(file, "--library=on"))
+        .isEqualTo(
+            "{PARSE=2, BITCODE=1, MUTANTS=1, TRIAL=1, LIBRARY=1, LIBRARY_MUTANTS=1,"
+                + " LIBRARY_PLAIN=1, LIBRARY_STATES=1}");
+    assertThat(processes("-fkeep-system-includes .*unit\\.c")).hasSize(1);
+    assertThat(folder.resolve("out/tests/test_unit.c"))
+        .content()
+        .contains("gauge_mode(")
+        .doesNotContain("gauge_set(");
   }
 
   @Test
@@ -167,17 +205,11 @@ class RepeatedWorkTest extends CommandLineFixture {
         .contains("expect_int(result, 10)");
   }
 
-  private String passes(Path file) {
-    assertThat(
-            farkas(
-                "generate",
-                file.toString(),
-                "--framework",
-                "plain",
-                "--out",
-                folder.resolve("out").toString()))
-        .as(said())
-        .isZero();
+  private String passes(Path file, String... options) {
+    List<String> arguments = new ArrayList<>(List.of("generate", file.toString()));
+    arguments.addAll(List.of("--framework", "plain", "--out", folder.resolve("out").toString()));
+    arguments.addAll(List.of(options));
+    assertThat(farkas(arguments)).as(said()).isZero();
     return String.valueOf(FrontEndPass.counts().get(file));
   }
 

@@ -16,6 +16,7 @@ import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import org.farkas.base.Budget;
+import org.farkas.criteria.mutants.ExpectedKills;
 import org.farkas.model.Decision;
 import org.farkas.trace.DecisionRow;
 
@@ -99,8 +100,9 @@ final class SuiteChoice {
                 Set<Object> own = new LinkedHashSet<>(ledger.servedBy(test));
                 own.removeAll(done);
                 seen.rows().stream().filter(rows::contains).forEach(own::add);
-                if (regular(test) && ledger.gap().isEmpty()) {
-                  own.addAll(ledger.expectedKills().of(test));
+                if (regular(test)) {
+                  ExpectedKills kills = ledger.expectedKills();
+                  own.addAll(ledger.gap().isEmpty() ? kills.of(test) : kills.survivorsOf(test));
                 }
                 if (sets.kept().contains(test)) {
                   own.add(test); // what no other test does

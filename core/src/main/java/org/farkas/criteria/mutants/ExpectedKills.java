@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.farkas.model.Mutant;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,6 +23,18 @@ public final class ExpectedKills {
   private final Map<Integer, SortedSet<Mutant>> byTest = new HashMap<>();
 
   private final Map<Integer, Set<Integer>> byMutant = new HashMap<>();
+
+  private Predicate<Mutant> survivesExistingTests = _ -> false;
+
+  /** Says which mutants the existing tests are known to leave alive. */
+  public synchronized void setSurvivors(Predicate<Mutant> survives) {
+    survivesExistingTests = survives;
+  }
+
+  /** Those of a test's mutants. Beside existing tests, only they earn it a place in the suite. */
+  public synchronized List<Mutant> survivorsOf(int test) {
+    return of(test).stream().filter(survivesExistingTests).toList();
+  }
 
   /** Adds to what a test is expected to kill. */
   public synchronized void add(int test, Collection<Mutant> mutants) {

@@ -7,8 +7,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.board.StoredRuns;
@@ -52,15 +52,18 @@ final class BoardEvidence {
         StoredTraces.read(out, run).map(BoardTrace::suites).orElse(List.of());
     for (BoardRun.Suite suite : run.suites()) {
       Path folder = ProjectFiles.real(out.resolve(suite.folder()));
-      Optional<BoardTrace.Suite> trace =
-          traces.stream().filter(each -> each.file().equals(suite.file())).findFirst();
+      // A library suite has a trace for each file that has no suite of its own.
+      List<BoardTrace.Suite> own =
+          traces.stream().filter(each -> each.file().equals(suite.file())).toList();
+      Function<BoardTrace.Suite, Path> results = it -> ProjectFiles.real(out.resolve(it.folder()));
       if (suite.isCurrent(out)
-          && trace.stream().allMatch(each -> StoredTraces.areCurrent(each.hashes(), out))) {
+          && own.stream().allMatch(each -> StoredTraces.areCurrent(each.hashes(), out))) {
         reasons.put(folder, "the last run did not measure it");
         add(suite);
-        trace.ifPresent(each -> add(folder, each));
+        own.forEach(each -> add(results.apply(each), each));
       } else {
         reasons.put(folder, STALE);
+        own.forEach(each -> reasons.put(results.apply(each), STALE));
         notes.add(
             "%s: %s; run 'farkas run --board %s' again"
                 .formatted(suite.file(), STALE, run.board()));

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.board.BoardDriver;
+import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.run.StoredLibrary;
 import org.farkas.app.run.StoredSuite;
 import org.farkas.base.Budget;
@@ -28,14 +29,17 @@ import org.farkas.frontend.clang.suite.MarkedSuite;
 import org.farkas.job.UserInterface;
 import org.farkas.job.board.Board;
 import org.farkas.job.board.StoredTraces;
+import org.farkas.job.output.ResultFolders;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.BoardRun;
 import org.farkas.report.BoardTrace;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.ReportBuilder;
 import org.farkas.report.TestOutcome;
 import org.farkas.report.json.ResultJson;
 import org.farkas.report.json.ResultReader;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Measures the coverage of a run on a board. A suite that cannot be measured only gets a note. */
@@ -44,12 +48,23 @@ public final class BoardMeter {
   /** How much longer than usual an instrumented test may take. */
   private static final int SLOWDOWN = 10;
 
+  private static final String NO_PREPROCESSED_TEXT =
+      "the build command keeps no preprocessed suite with -save-temps=obj; with gcc before 11,"
+          + " put {sources} after the other C files";
+
   private final Path out;
   private final Path scratch;
   private final BoardRun run;
   private final SuiteMeter.Runners runners;
   private final Budget budget;
   private final Map<Reference.Request, Optional<Reference>> last = new HashMap<>();
+
+  /** The run of a suite, and the folder of the result that it is measured for. */
+  private record SuiteRun(String folder, String file, List<TestOutcome> tests) {
+    static SuiteRun of(BoardRun.Suite ran) {
+      return new SuiteRun(ran.folder(), ran.file(), ran.tests());
+    }
+  }
 
   private BoardMeter(Path out, Board board, BoardRun run, Path scratch, Budget budget) {
     this.out = ProjectFiles.real(out);
@@ -81,7 +96,16 @@ public final class BoardMeter {
         for (BoardRun.Suite ran : run.suites()) {
           if (meter.isRunOf(stored, ran) && !budget.cancelled()) {
             user.status(ran.file(), "measuring the coverage of " + ran.file());
-            suites.add(meter.measure(stored, ran));
+            suites.add(meter.measure(stored, SuiteRun.of(ran), Optional.empty()));
+            user.finished(ran.file());
+          }
+        }
+      }
+      for (StoredLibrary library : StoredLibrary.in(out)) {
+        for (BoardRun.Suite ran : run.suites()) {
+          if (library.language() == Language.C && ran.file().equals(library.file())) {
+            user.status(ran.file(), "measuring the coverage of " + ran.file());
+            suites.addAll(meter.measureFilesWithoutSuites(library, ran));
             user.finished(ran.file());
           }
         }
@@ -102,17 +126,53 @@ public final class BoardMeter {
         && ProjectFiles.real(out).resolve(ran.file()).resolveSibling("").equals(stored.tests());
   }
 
-  private BoardTrace.Suite measure(StoredSuite stored, BoardRun.Suite ran) {
+  /** Measures the files that only the tests of a library cover. */
+  private List<BoardTrace.Suite> measureFilesWithoutSuites(
+      StoredLibrary library, BoardRun.Suite ran) {
+    Path tests = out.resolve(library.file()).resolveSibling("");
+    List<BoardTrace.Suite> suites = new ArrayList<>();
+    for (Path results : ResultFolders.in(out.resolve(ResultFolders.MODULES))) {
+      Optional<ModuleReport> report =
+          ModuleState.read(results)
+              .map(ModuleState::report)
+              .filter(it -> it.suite().isEmpty() && it.coveredByLibrary() > 0);
+      Optional<Outline> outline =
+          RecordJson.read(results.resolve(Outline.FILE_NAME), Outline.class);
+      if (report.isPresent() && outline.isPresent() && !budget.cancelled()) {
+        Path file =
+            ProjectFiles.real(results.resolve(outline.get().root()).resolve(report.get().file()));
+        SuiteRun forFile =
+            new SuiteRun(out.relativize(results).toString(), ran.file(), ran.tests());
+        library.build().parts().stream()
+            .filter(it -> ProjectFiles.real(tests.resolve(it.source())).equals(file))
+            .map(
+                it ->
+                    measure(
+                        new StoredSuite(results, tests, library.build()), forFile, Optional.of(it)))
+            .forEach(suites::add);
+      }
+    }
+    return suites;
+  }
+
+  /**
+   * Measures the targets of one result.
+   *
+   * @param source present if the suite is that of a library: its part that has the targets
+   */
+  private BoardTrace.Suite measure(
+      StoredSuite stored, SuiteRun ran, Optional<SuiteBuild.Part> source) {
     JsonNode result = ResultReader.tree(stored.results().resolve(ResultJson.FILE_NAME));
     try {
-      return measure(stored, ran, result);
+      return measure(stored, ran, source, result);
     } catch (IOException | RuntimeException e) {
       DebugLog.failure("cannot measure " + ran.file(), e);
       return notMeasured(ran, result, "the instrumented build failed: " + message(e));
     }
   }
 
-  private BoardTrace.Suite measure(StoredSuite stored, BoardRun.Suite ran, JsonNode result)
+  private BoardTrace.Suite measure(
+      StoredSuite stored, SuiteRun ran, Optional<SuiteBuild.Part> source, JsonNode result)
       throws IOException {
     if (ran.tests().stream().noneMatch(SuiteMeter::hasRun)) {
       return notMeasured(ran, result, "no test of its suite has run on the board");
@@ -122,43 +182,33 @@ public final class BoardMeter {
       return notMeasured(ran, result, "the source has changed since the tests were generated");
     }
     Criterion criterion = TargetVerdicts.criterion(result);
-    Optional<Reference> reference = reference(Reference.Request.of(stored.results(), criterion));
+    Optional<Reference> reference =
+        reference(
+            source
+                .map(it -> Reference.Request.of(stored.tests(), stored.build(), it, criterion))
+                .orElseGet(() -> Reference.Request.of(stored.results(), criterion)));
     if (reference.isEmpty()) {
       return notMeasured(ran, result, TargetVerdicts.NO_CRITERION);
     }
     Path tests = ProjectFiles.real(stored.tests());
-    Optional<String> expanded = runners.usual().preprocess(tests, stored.build());
-    if (expanded.isEmpty()) {
-      return notMeasured(
-          ran,
-          result,
-          "the build command keeps no preprocessed suite with -save-temps=obj; with gcc before 11,"
-              + " put {sources} after the other C files");
-    }
-    Optional<MarkedSuite> marked =
-        MarkedSuite.write(
-            reference.get().source(),
-            criterion.onRequest(),
-            tests.resolve(stored.build().parts().getFirst().source()),
-            expanded.get(),
-            folder());
-    if (marked.isEmpty()) {
-      return notMeasured(ran, result, TargetVerdicts.NO_MARKS);
-    }
-    if (marked.get().slots().length() > BoardPath.MAX_SLOTS) {
-      return notMeasured(ran, result, "the decisions of its file have too many rows");
-    }
-    TargetVerdicts verdicts = new TargetVerdicts(result, reference.get(), marked.get());
-    BoardTrace.Suite suite =
-        new BoardTrace.Suite(
-            ran.folder(),
-            ran.file(),
-            hashes,
-            new ArrayList<>(),
-            new ArrayList<>(),
-            new ArrayList<>());
     Map<SuiteMeter.Subject, MarkedSuite> subjects = new LinkedHashMap<>();
-    subjects.put(new SuiteMeter.Subject(tests, stored.build(), 0, 0, ran.tests()), marked.get());
+    if (source.isEmpty()) {
+      Optional<String> expanded = runners.usual().preprocess(tests, stored.build());
+      if (expanded.isEmpty()) {
+        return notMeasured(ran, result, NO_PREPROCESSED_TEXT);
+      }
+      Optional<MarkedSuite> own =
+          MarkedSuite.write(
+              reference.get().source(),
+              criterion.onRequest(),
+              tests.resolve(stored.build().parts().getFirst().source()),
+              expanded.get(),
+              folder());
+      if (own.isEmpty()) {
+        return notMeasured(ran, result, TargetVerdicts.NO_MARKS);
+      }
+      subjects.put(new SuiteMeter.Subject(tests, stored.build(), 0, 0, ran.tests()), own.get());
+    }
     for (SuiteMeter.Subject library : library(tests, reference.get(), result).stream().toList()) {
       SuiteBuild.Part part = library.build().parts().get(library.part());
       Optional<String> text =
@@ -180,8 +230,26 @@ public final class BoardMeter {
                 text.get(),
                 folder())
             .ifPresent(it -> subjects.put(library, it));
+      } else if (subjects.isEmpty()) {
+        return notMeasured(ran, result, NO_PREPROCESSED_TEXT);
       }
     }
+    Optional<MarkedSuite> marked = subjects.values().stream().findFirst();
+    if (marked.isEmpty()) {
+      return notMeasured(ran, result, TargetVerdicts.NO_MARKS);
+    }
+    if (marked.get().slots().length() > BoardPath.MAX_SLOTS) {
+      return notMeasured(ran, result, "the decisions of its file have too many rows");
+    }
+    TargetVerdicts verdicts = new TargetVerdicts(result, reference.get(), marked.get());
+    BoardTrace.Suite suite =
+        new BoardTrace.Suite(
+            ran.folder(),
+            ran.file(),
+            hashes,
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>());
     subjects.forEach(
         (subject, marks) -> {
           SuiteMeter meter =
@@ -281,7 +349,7 @@ public final class BoardMeter {
         : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
   }
 
-  private static BoardTrace.Suite notMeasured(BoardRun.Suite ran, JsonNode result, String reason) {
+  private static BoardTrace.Suite notMeasured(SuiteRun ran, JsonNode result, String reason) {
     return new BoardTrace.Suite(
         ran.folder(),
         ran.file(),

@@ -14,6 +14,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Criterion;
 import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.frontend.clang.instrument.HitMarks;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.model.Decision;
@@ -21,6 +22,7 @@ import org.farkas.model.DecisionModel;
 import org.farkas.model.SwitchInfo;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.SuiteStore;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.BoardTrace;
 import org.farkas.report.TestOutcome;
 import org.farkas.source.language.Language;
@@ -54,6 +56,18 @@ final class Reference {
                       DiagnosticException.user(
                           "file-missing", "there is no file " + inputs.file(), ""));
       return new Request(file, origin.flags(inputs.flags()), criterion.onRequest());
+    }
+
+    /**
+     * The request for a source of a library suite.
+     *
+     * @param tests the folder in which the paths of the build start
+     */
+    static Request of(Path tests, SuiteBuild build, SuiteBuild.Part source, Criterion criterion) {
+      return new Request(
+          ProjectFiles.real(tests.resolve(source.source())),
+          FlagPaths.beneath(build.flagsOf(source), tests),
+          criterion.onRequest());
     }
 
     /** Empty if the file has neither decisions nor marks. */

@@ -28,6 +28,7 @@ import org.farkas.app.project.library.Libraries;
 import org.farkas.app.project.library.LibraryOptions;
 import org.farkas.app.project.library.MeasuredFiles;
 import org.farkas.app.project.module.ExclusiveHeaders;
+import org.farkas.app.project.module.MeasuredModule;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.UnfinishedRun;
 import org.farkas.app.project.scope.IncludedSources;
@@ -331,7 +332,7 @@ public final class CProject implements Project, AutoCloseable {
                 it ->
                     functions.isEmpty()
                         && !it.models().all().isEmpty()
-                        && MeasuredModules.suffices(
+                        && MeasuredModule.suffices(
                             modules.getFirst().options().general().criterion()))
             .map(it -> new MeasuredModules(this, it.models()));
     ProjectOptions left =

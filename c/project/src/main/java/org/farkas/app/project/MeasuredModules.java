@@ -19,7 +19,6 @@ import org.farkas.app.project.module.MeasuredModule;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.criteria.Criterion;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.model.DecisionModel;
@@ -60,16 +59,6 @@ final class MeasuredModules {
   MeasuredModules(CProject project, MeasuredFiles models) {
     this.project = project;
     this.models = models;
-  }
-
-  /** Other criteria need more than the decisions of a file. */
-  static boolean suffices(Criterion criterion) {
-    return criterion.parts().stream()
-        .allMatch(
-            it ->
-                it.name()
-                    .matches(
-                        "entry|function|values|statement|branch|(multiple-)?condition.*|mcdc.*"));
   }
 
   private Path fileOf(SourceFunction function) {

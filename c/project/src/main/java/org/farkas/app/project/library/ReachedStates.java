@@ -11,14 +11,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.app.project.existing.SandboxedCalls;
+import org.farkas.app.project.module.MeasuredModule;
 import org.farkas.base.FrontEndPass;
+import org.farkas.criteria.Criterion;
+import org.farkas.criteria.Ledger;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.testcase.recorded.RecordedCalls;
+import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,7 +42,9 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
       throws IOException {
     BitSet covered = new BitSet();
     slots.values().forEach(covered::or);
-    SequencedMap<String, LibraryTest> chosen = choose(tests, slots, covered);
+    List<LibraryObject.Marked> open =
+        library.marks().filter(it -> !tests.isEmpty() && hasOpenTargets(it, covered)).toList();
+    SequencedMap<String, LibraryTest> chosen = choose(tests, slots, open, covered);
     if (chosen.isEmpty()) {
       return false;
     }
@@ -48,6 +56,8 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
                 file ->
                     file.compiled()
                         .marked()
+                        .filter(
+                            it -> open.stream().anyMatch(each -> each.marks().equals(it.marks())))
                         .flatMap(
                             it ->
                                 recorder.instrument(
@@ -66,6 +76,22 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
     return true;
   }
 
+  /** A criterion need not ask for every row that the tests lack. */
+  private boolean hasOpenTargets(LibraryObject.Marked file, BitSet covered) {
+    Criterion criterion = library.options.criterion();
+    if (!MeasuredModule.suffices(criterion)) {
+      return true;
+    }
+    Set<String> functions =
+        file.model().functions().stream()
+            .map(MeasuredSource.Definition::name)
+            .collect(Collectors.toSet());
+    ExistingCoverage.Test all = new ExistingCoverage.Test("", file.marks().read(file.own(covered)));
+    Ledger gap =
+        Ledger.of(file.model(), criterion, functions).without(new ExistingCoverage(List.of(all)));
+    return !gap.targets().isEmpty() || !gap.pairs().isEmpty();
+  }
+
   private String compile(String text, int index) throws IOException {
     String stubs =
         library
@@ -81,16 +107,17 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
 
   /** A few tests that reach the decisions with open targets. */
   private SequencedMap<String, LibraryTest> choose(
-      Map<String, LibraryTest> tests, Map<String, BitSet> slots, BitSet covered) {
+      Map<String, LibraryTest> tests,
+      Map<String, BitSet> slots,
+      List<LibraryObject.Marked> open,
+      BitSet covered) {
     BitSet left = new BitSet();
-    library
-        .marks()
-        .forEach(
-            file ->
-                file.marks()
-                    .frontier(file.own(covered))
-                    .keySet()
-                    .forEach(it -> left.set(file.firstSlot() + it)));
+    open.forEach(
+        file ->
+            file.marks()
+                .frontier(file.own(covered))
+                .keySet()
+                .forEach(it -> left.set(file.firstSlot() + it)));
     SequencedMap<String, LibraryTest> chosen = new LinkedHashMap<>();
     while (chosen.size() < MAX_TESTS) {
       Optional<Map.Entry<String, BitSet>> best =

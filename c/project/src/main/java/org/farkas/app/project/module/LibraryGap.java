@@ -34,11 +34,11 @@ final class LibraryGap {
   /** The mutants that direct tests are to kill. */
   private final Set<Mutant> mutants = new HashSet<>();
 
+  /** Those of them that this run has seen survive. */
+  private final Set<Mutant> survivors = new HashSet<>();
+
   /** The functions with targets that need a test, or with such mutants. */
   private final Set<String> needingTests = new HashSet<>();
-
-  /** The functions with mutants that this run has seen survive. */
-  private final Set<String> withSurvivors = new HashSet<>();
 
   /**
    * Finds the gap.
@@ -85,20 +85,20 @@ final class LibraryGap {
    */
   private void chooseMutants(OpenModule module, LibraryKills kills, Set<String> executed) {
     Set<Mutant> killed = Set.copyOf(kills.killed());
-    Set<Mutant> survivors = Set.copyOf(kills.survivors());
+    Set<Mutant> reached = Set.copyOf(kills.survivors());
     for (Mutant each : module.engine.source().mutants()) {
       Mutant key = LibraryKills.key(each, module.layout);
       if (killed.contains(key) && executed.contains(each.function())) {
         continue;
       }
-      if (survivors.contains(key)) {
-        withSurvivors.add(each.function());
+      if (reached.contains(key)) {
+        survivors.add(each);
       }
-      if (survivors.contains(key) || needingTests.contains(each.function())) {
+      if (reached.contains(key) || needingTests.contains(each.function())) {
         mutants.add(each);
       }
     }
-    needingTests.addAll(withSurvivors);
+    survivors.forEach(it -> needingTests.add(it.function()));
   }
 
   boolean covers(Target target) {
@@ -114,7 +114,7 @@ final class LibraryGap {
     return !Collections.disjoint(functions, needingTests);
   }
 
-  boolean hasSurvivors(Set<String> functions) {
-    return !Collections.disjoint(functions, withSurvivors);
+  boolean survives(Mutant mutant) {
+    return survivors.contains(mutant);
   }
 }

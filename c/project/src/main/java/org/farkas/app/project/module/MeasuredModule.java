@@ -14,6 +14,7 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.ContentHash;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
+import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
@@ -62,6 +63,16 @@ public record MeasuredModule(
       ExistingCoverage coverage = options.otherTests(model).orElseThrow();
       return new Tests(coverage, coverage.functions(model));
     }
+  }
+
+  /** Other criteria need more than the decisions of a file. */
+  public static boolean suffices(Criterion criterion) {
+    return criterion.parts().stream()
+        .allMatch(
+            it ->
+                it.name()
+                    .matches(
+                        "entry|function|values|statement|branch|(multiple-)?condition.*|mcdc.*"));
   }
 
   private Set<String> names() {

@@ -349,9 +349,9 @@ public final class OpenModule implements ModuleCode {
     return needsAllMutants || gap.map(it -> it.needsTests(scopeOf(function))).orElse(true);
   }
 
-  /** Whether the tests of a function can reach mutants that survive this run's library tests. */
-  boolean reachesSurvivors(String function) {
-    return gap.filter(it -> it.hasSurvivors(scopeOf(function))).isPresent();
+  /** Whether the new library tests of this run reach a mutant and do not kill it. */
+  boolean survivesLibrary(Mutant mutant) {
+    return gap.filter(it -> it.survives(mutant)).isPresent();
   }
 
   /** Whether a target of a {@link #searchLedger} needs no test. */

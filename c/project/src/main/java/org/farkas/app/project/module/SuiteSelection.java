@@ -45,6 +45,7 @@ final class SuiteSelection {
       Budget whole,
       Work work) {
     preferBoundaries(module, tests, ledger, whole);
+    ledger.expectedKills().setSurvivors(module::survivesLibrary);
     StrategyResult result = StrategyResult.NONE.with(tests, List.of(), List.of());
     // A later search may find the inputs of a kept test again.
     Map<InputVector, Integer> first =
@@ -140,9 +141,7 @@ final class SuiteSelection {
       if (adds || !test.clean() || module.kept.contains(test.inputs())) {
         needed.add(test);
       }
-      boolean killsSurvivors =
-          !test.kills().isEmpty() && module.reachesSurvivors(test.inputs().kind().unit());
-      if ((adds || killsSurvivors)
+      if ((adds || test.kills().stream().anyMatch(module::survivesLibrary))
           && (module.suite().polishes()
               || !module.suite().hasTestsOf(test.inputs().kind().unit()))) {
         first.add(test.inputs().kind().unit());
