@@ -94,6 +94,8 @@ class ReplayTest extends ProjectFixture {
     file("clamp.c", "#include \"limit.h\"\nint clamp(int x) { return x > LIMIT ? LIMIT : x; }\n");
     file("box.c", "#include \"box.h\"\nint box_size(int x) { return clamp(x) == 4 ? 70 : 1; }\n");
     Tools.require("cmake");
+    // A file that library tests cover gets a suite only before them.
+    assertThat(run("--library=off", "--strengthen=off", "--callees=real")).as(said()).isZero();
     assertThat(run("--library=on", "--strengthen=off", "--callees=real")).as(said()).isZero();
 
     assertThat(replay("")).as(said()).isZero();
