@@ -19,7 +19,6 @@ import org.farkas.app.project.module.MeasuredModule;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.criteria.Criterion;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.model.DecisionModel;
@@ -60,16 +59,6 @@ final class MeasuredModules {
   MeasuredModules(CProject project, MeasuredFiles models) {
     this.project = project;
     this.models = models;
-  }
-
-  /** Other criteria need more than the decisions of a file. */
-  static boolean suffices(Criterion criterion) {
-    return criterion.parts().stream()
-        .allMatch(
-            it ->
-                it.name()
-                    .matches(
-                        "entry|function|values|statement|branch|(multiple-)?condition.*|mcdc.*"));
   }
 
   private Path fileOf(SourceFunction function) {
@@ -116,9 +105,33 @@ final class MeasuredModules {
     return HEADER_COMPILATIONS * models.headerMillis(file);
   }
 
-  /** Whether opening a C++ file would add nothing. A C file always gets its suite. */
+  /** Whether opening a file would add nothing. */
   boolean isComplete(Path file) {
-    return Language.of(file) == Language.CPP && targetsLeft(file).equals(Optional.of(0));
+    return targetsLeft(file).equals(Optional.of(0))
+        && (Language.of(file) == Language.CPP || !hasOtherWork(file));
+  }
+
+  /**
+   * Whether a C file must be opened although library tests cover it: for a search of faults or
+   * mutants, for the user's options, or to report the functions of headers and those that only the
+   * build's compiler knows.
+   */
+  private boolean hasOtherWork(Path file) {
+    MeasuredSource.Model model = models.of(file).orElseThrow();
+    ModuleOptions options = optionsOf(file);
+    return options.hasExtraResults()
+        || options.hasSeeds()
+        || !options.sections().options().isEmpty()
+        || !options.sections().claims().isEmpty()
+        || model.functions().stream()
+            .anyMatch(
+                it ->
+                    (it.takesNumbers() && !it.internal())
+                        || options.library().orElseThrow().testsPoorly(it.name())
+                        || !fileOf(it).equals(file))
+        || project.linked.readings.emittedFor(project.root().resolve(file)).stream()
+            .flatMap(Set::stream)
+            .anyMatch(it -> model.function(it).isEmpty());
   }
 
   /** The result of a source file that is not opened; empty if it belongs to no library. */

@@ -45,6 +45,7 @@ final class SuiteSelection {
       Budget whole,
       Work work) {
     preferBoundaries(module, tests, ledger, whole);
+    ledger.expectedKills().setSurvivors(module::survivesLibrary);
     StrategyResult result = StrategyResult.NONE.with(tests, List.of(), List.of());
     // A later search may find the inputs of a kept test again.
     Map<InputVector, Integer> first =
@@ -140,7 +141,7 @@ final class SuiteSelection {
       if (adds || !test.clean() || module.kept.contains(test.inputs())) {
         needed.add(test);
       }
-      if (adds
+      if ((adds || test.kills().stream().anyMatch(module::survivesLibrary))
           && (module.suite().polishes()
               || !module.suite().hasTestsOf(test.inputs().kind().unit()))) {
         first.add(test.inputs().kind().unit());
