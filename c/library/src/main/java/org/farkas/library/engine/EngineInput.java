@@ -1,17 +1,13 @@
 package org.farkas.library.engine;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.farkas.frontend.clang.api.CppInterface;
@@ -20,6 +16,9 @@ import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.PoolType;
+import org.farkas.library.engine.EngineProtocol.Argument;
+import org.farkas.library.engine.EngineProtocol.Mode;
+import org.farkas.library.engine.EngineProtocol.Place;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.source.CType;
 import org.farkas.testcase.scenario.Scenario;
@@ -27,23 +26,11 @@ import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what {@code model.h} reads. */
-@SuppressWarnings("EnumOrdinal") // the enumerations mirror those of the engine
+/** Makes the request that {@code input.c} reads. */
 @NullMarked
 final class EngineInput {
-  /** How an argument is given. */
-  enum Mode {
-    VALUE,
-    NULL,
-    MADE,
-    ITEM,
-    IN_FILE,
-    UNSET
-  }
-
   private static final Pattern WORD = Pattern.compile("[A-Z]+(?![a-z])|[A-Z]?[a-z]+");
 
-  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final LibraryApi api;
   private final Map<String, Integer> indexes = new HashMap<>();
 
@@ -56,47 +43,45 @@ final class EngineInput {
                     api.operations().get(i).name() + api.operations().get(i).overload(), i));
   }
 
-  static byte[] of(LibraryApi api, LibrarySearch.Request request) {
+  static EngineProtocol.Request of(LibraryApi api, LibrarySearch.Request request) {
     EngineInput input = new EngineInput(api);
     LibrarySearch.Limits limits = request.limits();
-    input.numbers(
-        limits.seed(),
-        limits.workers(),
-        flag(limits.counted()),
-        limits.searchMillis(),
-        limits.patienceMillis(),
-        limits.polishMillis(),
-        limits.strengthenMillis(),
-        limits.allowance().millis(),
-        limits.allowance().millisPerTest(),
-        flag(request.compares()));
-    input.flags(request.wanted(), request.slots());
-    input.flags(request.mutants(), request.mutants().length());
-    input.list(api.types(), input::type);
-    input.list(
-        api.operations(),
-        it -> {
-          input.numbers(
-              it.purpose().ordinal(),
-              flag(it.isTested() && request.needsTest().test(it.name())),
-              flag(it.setsUp()),
-              it.parameters().size(),
-              topics(it.name()));
-          it.parameters()
-              .forEach(
-                  each ->
-                      input.parameter(
-                          each,
-                          each.declared() instanceof CType.Pointer
-                              ? !each.mayBeNull()
-                              : each.role() == Role.OBJECT));
-          input.parameter(
-              it.result(), it.result().role() == Role.OBJECT && it.result().isByValue());
-        });
-    input.list(request.words(), input::text);
-    input.list(request.samples(), input::text);
-    input.seeds(request.seeds());
-    return input.out.toByteArray();
+    return new EngineProtocol.Request(
+        new EngineProtocol.Settings(
+            limits.seed(),
+            limits.workers(),
+            limits.counted(),
+            limits.searchMillis(),
+            limits.patienceMillis(),
+            limits.polishMillis(),
+            limits.strengthenMillis(),
+            limits.allowance().millis(),
+            limits.allowance().millisPerTest(),
+            request.compares()),
+        request.slots(),
+        request.wanted().stream().boxed().toList(),
+        request.mutants().length(),
+        request.mutants().stream().boxed().toList(),
+        api.types().stream().map(input::type).toList(),
+        api.operations().stream().map(it -> operation(it, request)).toList(),
+        request.words().stream().map(EngineInput::hexadecimal).toList(),
+        request.samples().stream().map(EngineInput::hexadecimal).toList(),
+        request.seeds().stream().map(input::seed).filter(it -> !it.steps().isEmpty()).toList());
+  }
+
+  private static EngineProtocol.Operation operation(
+      ApiOperation it, LibrarySearch.Request request) {
+    return new EngineProtocol.Operation(
+        it.purpose(),
+        it.isTested() && request.needsTest().test(it.name()),
+        it.setsUp(),
+        topics(it.name()),
+        it.parameters().stream().map(each -> parameter(each, isNeverNull(each))).toList(),
+        parameter(it.result(), it.result().role() == Role.OBJECT && it.result().isByValue()));
+  }
+
+  private static boolean isNeverNull(ApiParameter it) {
+    return it.declared() instanceof CType.Pointer ? !it.mayBeNull() : it.role() == Role.OBJECT;
   }
 
   /** A bit for each word of a function's name but the first, which is mostly a verb. */
@@ -109,79 +94,57 @@ final class EngineInput {
         .reduce(0, (one, other) -> one | other);
   }
 
-  private static int flag(boolean value) {
-    return value ? 1 : 0;
+  private static String hexadecimal(String text) {
+    return HexFormat.of().formatHex(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  private void flags(BitSet set, int count) {
-    numbers(count);
-    IntStream.range(0, count).forEach(i -> out.write(flag(set.get(i))));
-  }
-
-  private void numbers(long... all) {
-    for (long each : all) {
-      out.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(each).array());
-    }
-  }
-
-  private void text(String text) {
-    numbers(text.length());
-    out.writeBytes(text.getBytes(StandardCharsets.ISO_8859_1));
-  }
-
-  private <T> void list(Collection<T> all, Consumer<T> writer) {
-    numbers(all.size());
-    all.forEach(writer);
-  }
-
-  private void type(PoolType type) {
-    numbers(
+  private EngineProtocol.Type type(PoolType type) {
+    return new EngineProtocol.Type(
         api.sizeOf(type),
-        flag(type.isData()),
-        flag(type.isText()),
-        flag(type.type() instanceof CType.Floating),
-        flag(type.isState()),
-        flag(type.cpp().isPresent()),
-        flag(type.isShown()),
-        flag(type.cpp().filter(CppInterface.Type::polymorphic).isPresent()));
-    list(
-        type.fields(),
-        field -> {
-          Role role =
-              switch (field.type()) {
-                case CType.Pointer it when it.pointee().isChar() -> Role.OBJECT;
-                case CType.Pointer it -> it.pointee().isByte() ? Role.LENGTH : Role.CELL;
-                case CType.Array _ -> Role.DATA;
-                case CType.Floating _ -> Role.REAL;
-                default -> Role.NUMBER;
-              };
-          CType number =
-              role == Role.CELL ? ((CType.Pointer) field.type()).pointee() : field.type();
-          numbers(
-              role.ordinal(),
-              field.offsetBits() / Byte.SIZE,
-              number.sizeBytes(),
-              flag(ApiParameter.integer(number).filter(CType.Int::signed).isPresent()));
-        });
-    list(api.basesOf(type), it -> numbers(it));
+        type.isData(),
+        type.isText(),
+        type.type() instanceof CType.Floating,
+        type.isState(),
+        type.cpp().isPresent(),
+        type.isShown(),
+        type.cpp().filter(CppInterface.Type::polymorphic).isPresent(),
+        type.fields().stream().map(EngineInput::field).toList(),
+        List.copyOf(api.basesOf(type)));
   }
 
-  private void parameter(ApiParameter it, boolean byValue) {
-    numbers(
-        it.role().ordinal(),
+  private static EngineProtocol.Field field(CType.Field field) {
+    Role role =
+        switch (field.type()) {
+          case CType.Pointer it when it.pointee().isChar() -> Role.OBJECT;
+          case CType.Pointer it -> it.pointee().isByte() ? Role.LENGTH : Role.CELL;
+          case CType.Array _ -> Role.DATA;
+          case CType.Floating _ -> Role.REAL;
+          default -> Role.NUMBER;
+        };
+    CType number = role == Role.CELL ? ((CType.Pointer) field.type()).pointee() : field.type();
+    return new EngineProtocol.Field(
+        role,
+        field.offsetBits() / Byte.SIZE,
+        number.sizeBytes(),
+        ApiParameter.integer(number).filter(CType.Int::signed).isPresent());
+  }
+
+  private static EngineProtocol.Parameter parameter(ApiParameter it, boolean byValue) {
+    boolean holdsPointers = it.role() == Role.OBJECT && it.pointee() instanceof CType.Pointer;
+    boolean isObject = it.role() == Role.OBJECT || it.role() == Role.VARIABLE;
+    return new EngineProtocol.Parameter(
+        it.role(),
         it.type(),
         it.partner(),
         it.integer().map(CType.Int::widthBits).orElse(Long.SIZE),
-        flag(it.integer().filter(CType.Int::signed).isPresent()),
-        flag(it.isConstant()),
-        flag(byValue),
-        flag(it.isReference()),
-        flag(it.passes(CppInterface.Passing.MOVE)),
-        it.role() == Role.OBJECT || it.role() == Role.VARIABLE
-            ? flag(it.role() == Role.OBJECT && it.pointee() instanceof CType.Pointer)
-            : it.elements(),
-        it.domain().ordinal());
-    list(it.choices(), choice -> numbers(choice.value()));
+        it.integer().filter(CType.Int::signed).isPresent(),
+        it.isConstant(),
+        byValue,
+        it.isReference(),
+        it.passes(CppInterface.Passing.MOVE),
+        holdsPointers ? 1 : isObject ? 0 : it.elements(),
+        it.domain(),
+        it.choices().stream().map(choice -> choice.value()).toList());
   }
 
   private List<Scenario.Operation> known(Scenario seed) {
@@ -190,23 +153,14 @@ final class EngineInput {
         .toList();
   }
 
-  private void seeds(List<Scenario> all) {
-    List<Scenario> seeds = all.stream().filter(it -> !known(it).isEmpty()).toList();
-    List<Integer> starts = new ArrayList<>(List.of(0));
-    seeds.forEach(it -> starts.add(starts.getLast() + known(it).size()));
-    numbers(starts.removeLast());
-    seeds.forEach(this::seed);
-    list(starts, it -> numbers(it));
-  }
-
-  private void seed(Scenario seed) {
-    // By name, the step and the parameter that make an object.
-    Map<String, List<Integer>> made = new HashMap<>();
-    int position = 0;
+  private EngineProtocol.Seed seed(Scenario seed) {
+    Map<String, Place> made = new HashMap<>();
+    List<EngineProtocol.Step> steps = new ArrayList<>();
     for (Scenario.Operation step : known(seed)) {
       int index = indexes.getOrDefault(step.name() + step.overload(), 0);
       List<ApiParameter> parameters = api.operations().get(index).parameters();
-      numbers(index, step.times());
+      int id = steps.size();
+      List<Argument> arguments = new ArrayList<>();
       for (int k = 0; k < parameters.size(); k++) {
         ScenarioValue value =
             step.arguments()
@@ -216,26 +170,24 @@ final class EngineInput {
             value instanceof ScenarioValue.Address it
                 ? it.name()
                 : value instanceof ScenarioValue.Made it ? it.name() : "";
-        List<Integer> maker = name.isEmpty() ? null : made.putIfAbsent(name, List.of(position, k));
-        if (maker != null) {
-          numbers(Mode.MADE.ordinal(), 0, maker.getFirst(), maker.getLast(), 0, 0);
-        } else {
-          argument(
-              parameters.get(k),
-              name.isEmpty() ? value : seed.objects().get(name),
-              Mode.VALUE,
-              false);
-        }
+        Place maker = name.isEmpty() ? null : made.putIfAbsent(name, Place.argument(id, k));
+        ScenarioValue given = name.isEmpty() ? value : seed.objects().get(name);
+        arguments.add(
+            maker != null
+                ? new Argument(Mode.MADE, false, false, maker, 0, "")
+                : argument(parameters.get(k), given, Mode.VALUE, false));
       }
-      made.put(step.result().orElse(""), List.of(position++, ApiOperation.MAX_PARAMETERS));
+      made.put(step.result().orElse(""), Place.result(id));
+      steps.add(new EngineProtocol.Step(index, id, step.times(), arguments));
     }
+    return new EngineProtocol.Seed(steps);
   }
 
   /** A value that does not fit its parameter is left to the search. */
-  private void argument(
+  private Argument argument(
       ApiParameter parameter, @Nullable ScenarioValue value, Mode mode, boolean counted) {
     Role role = parameter.role();
-    switch (value) {
+    return switch (value) {
       case ScenarioValue.Composed it
           when it.form().equals(LibraryTest.FILE) && it.parts().size() == 1 && role == Role.DATA ->
           plain(Mode.IN_FILE, 0, LibraryTest.contents(it.parts().firstEntry().getValue()));
@@ -248,13 +200,13 @@ final class EngineInput {
               role == Role.ANY ? Mode.ITEM : mode,
               it.form().equals(LibraryTest.COUNTED));
       case ScenarioValue.Scalar it when mode == Mode.ITEM || parameter.integer().isPresent() ->
-          numbers(
-              mode.ordinal(), flag(counted), 0, 0, fitted(api.valueOf(it.text()), parameter), 0);
+          new Argument(
+              mode, counted, false, Place.NOWHERE, fitted(api.valueOf(it.text()), parameter), "");
       case ScenarioValue.Scalar it
           when role == Role.REAL && it.text().matches("-?\\d+(\\.\\d+(E-?\\d+)?)?") ->
           plain(Mode.VALUE, Double.doubleToLongBits(Double.parseDouble(it.text())), "");
       case ScenarioValue.Null _ when parameter.mayBeNull() && role != Role.END ->
-          plain(Mode.NULL, 0, "");
+          plain(Mode.NULL_VALUE, 0, "");
       case ScenarioValue.Members _
           when role == Role.VARIABLE
               || (role == Role.OBJECT
@@ -270,14 +222,14 @@ final class EngineInput {
             value instanceof ScenarioValue.Text
                 ? (int) api.sizeOf(api.types().get(parameter.type())) - 1
                 : 0;
-        plain(
+        yield plain(
             Mode.VALUE,
             LibraryTest.capacity(
                 Objects.requireNonNull(value), api.sizeOf(api.types().get(parameter.type()))),
             LibraryTest.contents(value).replaceAll("(?s).", "$0" + "\0".repeat(padding)));
       }
       case null, default -> plain(Mode.UNSET, 0, "");
-    }
+    };
   }
 
   private static long fitted(long value, ApiParameter parameter) {
@@ -286,8 +238,7 @@ final class EngineInput {
     return type.signed() ? value << unused >> unused : value << unused >>> unused;
   }
 
-  private void plain(Mode mode, long value, String data) {
-    numbers(mode.ordinal(), 0, 0, 0, value);
-    text(data);
+  private static Argument plain(Mode mode, long value, String data) {
+    return new Argument(mode, false, false, Place.NOWHERE, value, hexadecimal(data));
   }
 }

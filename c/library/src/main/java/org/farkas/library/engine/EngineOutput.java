@@ -1,6 +1,5 @@
 package org.farkas.library.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,7 +18,12 @@ import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.PoolType;
-import org.farkas.library.engine.EngineInput.Mode;
+import org.farkas.library.engine.EngineProtocol.Argument;
+import org.farkas.library.engine.EngineProtocol.Check;
+import org.farkas.library.engine.EngineProtocol.Mode;
+import org.farkas.library.engine.EngineProtocol.Part;
+import org.farkas.library.engine.EngineProtocol.Place;
+import org.farkas.library.engine.EngineProtocol.Step;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.ValueText;
 import org.farkas.source.CType;
@@ -27,17 +31,9 @@ import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
 
-/** Turns one line of {@code tests.h} into a scenario with named variables. */
-@SuppressWarnings("EnumOrdinal") // the enumerations mirror those of the engine
+/** Turns a message of {@code output.c} into a scenario with named variables. */
 @NullMarked
 final class EngineOutput {
-  private static final int WHOLE = 255;
-  private static final int FIRST_ELEMENT = 100;
-  private static final int FIRST_NUMBER = 128;
-  private static final int MAX_ELEMENTS = 4;
-  private static final int FIRST_ARGUMENT = 3;
-  private static final List<String> STREAMS =
-      List.of("stdout", "stderr", "std::cout", "std::cerr", "std::clog");
   private static final Pattern RESERVED =
       Pattern.compile(
           "i|errno|bool|char|int|long|short|float|double|void|enum|struct|union|case|default|auto|const|static|register|signed|unsigned|switch|return|break|if|do|for|while|unix|linux|std|class|new|delete|this|template|operator|namespace|public|private|friend|using|try|catch|throw|and|or|not|xor|true|false|export|virtual|explicit|inline|extern|typename|concept|requires|(farkas|expect|fake|stub|test)_.*");
@@ -45,72 +41,66 @@ final class EngineOutput {
   private final LibraryApi api;
   private final SequencedMap<String, ScenarioValue> objects = new LinkedHashMap<>();
 
-  /** By {@link #place}. */
-  private final Map<Integer, String> names = new HashMap<>();
+  private final Map<Place, String> names = new HashMap<>();
 
   private final Map<Integer, ApiOperation> operations = new HashMap<>();
 
   /** The places whose results need variables. */
-  private final Set<Integer> used = new HashSet<>();
+  private final Set<Place> used = new HashSet<>();
 
   /** The steps that end with an exception. */
   private final Set<Integer> thrown = new HashSet<>();
 
-  private EngineOutput(LibraryApi api, JsonNode line) {
+  private EngineOutput(LibraryApi api, List<Step> steps, List<Check> checks) {
     this.api = api;
-    line.path("steps")
-        .valueStream()
-        .flatMap(JsonNode::valueStream)
-        .filter(it -> it.isArray() && mode(it) == Mode.MADE)
-        .forEach(it -> used.add(place(it.path(2).asInt(), it.path(3).asInt())));
-    for (JsonNode check : line.path("checks")) {
-      if (kind(check) == LibraryTest.Kind.SAME) {
-        used.add(check.path(5).asInt());
+    steps.stream()
+        .flatMap(it -> it.arguments().stream())
+        .filter(it -> it.mode() == Mode.MADE)
+        .forEach(it -> used.add(it.source()));
+    for (Check check : checks) {
+      if (check.kind() == LibraryTest.Kind.SAME) {
+        used.add(check.same());
       }
-      if (kind(check) == LibraryTest.Kind.THROWS) {
-        thrown.add(check.path(1).asInt());
+      if (check.kind() == LibraryTest.Kind.THROWS) {
+        thrown.add(check.subject().step());
       }
-      if (check.path(3).asInt() != WHOLE
-          || kind(check) == LibraryTest.Kind.BYTES
-          || kind(check) == LibraryTest.Kind.CHECKSUM) {
-        used.add(place(check.path(1).asInt(), check.path(2).asInt()));
+      if (check.field() != EngineProtocol.ABSENT
+          || check.element() != EngineProtocol.ABSENT
+          || check.kind() == LibraryTest.Kind.BYTES
+          || check.kind() == LibraryTest.Kind.CHECKSUM) {
+        used.add(check.subject());
       }
     }
   }
 
-  static LibraryTest test(LibraryApi api, JsonNode line) {
-    EngineOutput reader = new EngineOutput(api, line);
-    List<Scenario.Operation> steps = line.path("steps").valueStream().map(reader::step).toList();
+  static LibraryTest test(LibraryApi api, EngineProtocol.Test test) {
+    EngineOutput reader = new EngineOutput(api, test.steps(), test.checks());
     return new LibraryTest(
-        LibrarySearch.scenario(steps, reader.objects),
-        line.path("checks").valueStream().filter(reader::canFail).map(reader::check).toList(),
-        line.path("key").asInt(steps.size() - 1),
-        line.path("succeeds").asBoolean(),
-        line.path("keepsBlocks").asBoolean(true),
-        line.path("keepsState").asBoolean());
+        reader.scenario(test.steps()),
+        test.checks().stream().filter(reader::canFail).map(reader::check).toList(),
+        test.key(),
+        test.succeeds(),
+        test.keepsBlocks(),
+        test.keepsState());
   }
 
-  private static int place(int step, int part) {
-    return (step << Byte.SIZE) | part;
+  static Scenario scenario(LibraryApi api, EngineProtocol.Fault fault) {
+    return new EngineOutput(api, fault.steps(), List.of()).scenario(fault.steps());
   }
 
-  private static Mode mode(JsonNode argument) {
-    return Mode.values()[argument.path(0).asInt()];
+  private Scenario scenario(List<Step> steps) {
+    return LibrarySearch.scenario(steps.stream().map(this::step).toList(), objects);
   }
 
-  private static LibraryTest.Kind kind(JsonNode check) {
-    return LibraryTest.Kind.values()[check.path(4).asInt()];
-  }
-
-  private Scenario.Operation step(JsonNode step) {
-    ApiOperation operation = api.operations().get(step.path(0).asInt());
-    int id = step.path(1).asInt();
+  private Scenario.Operation step(Step step) {
+    ApiOperation operation = api.operations().get(step.operation());
+    int id = step.id();
     operations.put(id, operation);
     SequencedMap<String, ScenarioValue> arguments = new LinkedHashMap<>();
     for (int k = 0; k < operation.parameters().size(); k++) {
       ApiParameter each = operation.part(k);
       boolean endOfNull =
-          each.role() == Role.END && mode(step.path(FIRST_ARGUMENT + k - 1)) == Mode.NULL;
+          each.role() == Role.END && k > 0 && step.arguments().get(k - 1).mode() == Mode.NULL_VALUE;
       arguments.put(
           each.name(),
           endOfNull
@@ -118,10 +108,10 @@ final class EngineOutput {
               : argument(
                   each,
                   operation.part(k + 1).role() == Role.END,
-                  step.path(FIRST_ARGUMENT + k),
-                  place(id, k)));
+                  step.arguments().get(k),
+                  Place.argument(id, k)));
     }
-    int result = place(id, ApiOperation.MAX_PARAMETERS);
+    Place result = Place.result(id);
     ApiParameter made = operation.result();
     boolean constructs = operation.isStructure() || made.passes(CppInterface.Passing.CONSTRUCTION);
     // An object of a class must live until the end of the test.
@@ -138,31 +128,30 @@ final class EngineOutput {
         used.contains(result) || isKept
             ? Optional.of(name(result, operation.result()))
             : Optional.empty(),
-        step.path(2).asInt(),
+        step.times(),
         operation.overload());
   }
 
   private ScenarioValue argument(
-      ApiParameter parameter, boolean hasEnd, JsonNode argument, int place) {
-    long value = argument.path(4).asLong();
+      ApiParameter parameter, boolean hasEnd, Argument argument, Place place) {
+    long value = argument.value();
     UnaryOperator<ScenarioValue> counted =
-        it -> argument.path(1).asBoolean() ? composed(LibraryTest.COUNTED, it) : it;
-    return switch (mode(argument)) {
-      case NULL, UNSET -> new ScenarioValue.Null();
+        it -> argument.counted() ? composed(LibraryTest.COUNTED, it) : it;
+    return switch (argument.mode()) {
+      case NULL_VALUE, UNSET -> new ScenarioValue.Null();
       case ITEM ->
           composed(LibraryTest.ITEM, counted.apply(new ScenarioValue.Scalar(Long.toString(value))));
       case IN_FILE -> {
-        ScenarioValue bytes = new ScenarioValue.Bytes(argument.path(5).asText(), 0);
+        ScenarioValue bytes = new ScenarioValue.Bytes(argument.bytes(), 0);
         yield composed(LibraryTest.FILE, new ScenarioValue.Text(LibraryTest.contents(bytes), 0));
       }
       case MADE -> {
-        String name =
-            names.getOrDefault(place(argument.path(2).asInt(), argument.path(3).asInt()), "");
+        String name = names.getOrDefault(argument.source(), "");
         yield objects.containsKey(name) ? address(name) : new ScenarioValue.Made(name, false);
       }
       // The search marks a cell that has turned out to be an array.
       case VALUE ->
-          switch (parameter.role() == Role.CELL && argument.path(1).asBoolean()
+          switch (parameter.role() == Role.CELL && argument.array()
               ? Role.DATA
               : parameter.role()) {
             case NOTHING -> new ScenarioValue.Null();
@@ -176,7 +165,7 @@ final class EngineOutput {
                 object(place, parameter, new ScenarioValue.Members(new LinkedHashMap<>()));
             case DATA, ANY, STREAM -> {
               long width = api.sizeOf(api.types().get(parameter.type()));
-              String hexadecimal = argument.path(5).asText();
+              String hexadecimal = argument.bytes();
               ScenarioValue bytes =
                   new ScenarioValue.Bytes(
                       hexadecimal, Math.max(value * width, hexadecimal.length() / 2));
@@ -210,14 +199,14 @@ final class EngineOutput {
             parameter.domain() == ApiParameter.Domain.FLAGS);
   }
 
-  private ScenarioValue object(int place, ApiParameter parameter, ScenarioValue initial) {
+  private ScenarioValue object(Place place, ApiParameter parameter, ScenarioValue initial) {
     String name = name(place, parameter);
     objects.put(name, initial);
     return address(name);
   }
 
   /** A variable has the name of its parameter, or the last word of its type. */
-  private String name(int place, ApiParameter parameter) {
+  private String name(Place place, ApiParameter parameter) {
     PoolType type = api.types().get(parameter.type());
     String stem = parameter.name().replaceFirst(".*\\.", "");
     if (!stem.matches("[A-Za-z]\\w*")
@@ -250,39 +239,39 @@ final class EngineOutput {
     return name;
   }
 
-  private boolean canFail(JsonNode check) {
-    return kind(check) != LibraryTest.Kind.NOT_NULL
-        || check.path(2).asInt() != ApiOperation.MAX_PARAMETERS
-        || Optional.ofNullable(operations.get(check.path(1).asInt()))
+  private boolean canFail(Check check) {
+    return check.kind() != LibraryTest.Kind.NOT_NULL
+        || check.subject().part() != Part.RETURNED
+        || Optional.ofNullable(operations.get(check.subject().step()))
             .flatMap(ApiOperation::cpp)
             .filter(CppInterface.Call::allocates)
             .isEmpty();
   }
 
   /** A field of a structure, an element of the object, or an element that a field points to. */
-  private CType.Field member(ApiParameter parameter, int index) {
-    List<CType.Field> fields = api.types().get(parameter.type()).fields();
-    if (index < FIRST_NUMBER) {
-      return index < FIRST_ELEMENT
-          ? fields.get(index)
-          : new CType.Field("[" + (index - FIRST_ELEMENT) + "]", parameter.pointee(), 0, 0);
+  private Optional<CType.Field> member(ApiParameter parameter, Check check) {
+    Optional<CType.Field> field =
+        Optional.of(check.field())
+            .filter(it -> it != EngineProtocol.ABSENT)
+            .map(it -> api.types().get(parameter.type()).fields().get(it));
+    if (check.element() == EngineProtocol.ABSENT) {
+      return field;
     }
-    CType.Field array = fields.get((index - FIRST_NUMBER) / MAX_ELEMENTS);
-    String name = "%s[%d]".formatted(array.name(), (index - FIRST_NUMBER) % MAX_ELEMENTS);
-    return new CType.Field(name, ((CType.Pointer) array.type()).pointee(), 0, 0);
+    String name = "%s[%d]".formatted(field.map(CType.Field::name).orElse(""), check.element());
+    CType type =
+        field.map(it -> ((CType.Pointer) it.type()).pointee()).orElseGet(parameter::pointee);
+    return Optional.of(new CType.Field(name, type, 0, 0));
   }
 
-  private LibraryTest.Expectation check(JsonNode check) {
-    int id = check.path(1).asInt();
-    int part = check.path(2).asInt();
-    long value = check.path(5).asLong();
-    ApiParameter parameter = operations.getOrDefault(id, api.operations().getFirst()).part(part);
-    Optional<CType.Field> member =
-        Optional.of(check.path(3).asInt())
-            .filter(it -> it != WHOLE)
-            .map(it -> member(parameter, it));
+  private LibraryTest.Expectation check(Check check) {
+    Place subject = check.subject();
+    long value = check.value();
+    ApiOperation operation = operations.getOrDefault(subject.step(), api.operations().getFirst());
+    ApiParameter parameter =
+        subject.part() == Part.ARGUMENT ? operation.part(subject.parameter()) : operation.result();
+    Optional<CType.Field> member = member(parameter, check);
     String expected =
-        switch (kind(check)) {
+        switch (check.kind()) {
           case NUMBER ->
               api.cpp().isPresent()
                       && member.map(CType.Field::type).orElse(parameter.pointee()).isBool()
@@ -291,30 +280,30 @@ final class EngineOutput {
                       .map(it -> ValueText.integer(value, it.type(), List.of(), false))
                       .orElseGet(() -> number(value, parameter));
           case REAL -> Double.toString(Double.longBitsToDouble(value));
-          case SAME -> names.getOrDefault((int) value, "");
+          case SAME -> names.getOrDefault(check.same(), "");
           case ITEM -> Long.toString(value);
           case CHECKSUM, DEVICE -> "0x%08x".formatted(value);
           case NULL, NOT_NULL, TEXT, BYTES, CALLS, THROWS, PRINTS, IGNORED ->
-              LibraryTest.contents(new ScenarioValue.Bytes(check.path(7).asText(), 0));
+              LibraryTest.contents(new ScenarioValue.Bytes(check.bytes(), 0));
         };
-    if (kind(check) == LibraryTest.Kind.THROWS) {
+    if (check.kind() == LibraryTest.Kind.THROWS) {
       String type = value < 0 ? "" : api.cpp().orElseThrow().exceptions().get((int) value - 1);
       // The messages of the standard library differ between its versions.
       boolean isOwn = !type.startsWith("std::") || !expected.matches("(?s)\\w*|[\\w:]*::.*");
       return new LibraryTest.Expectation(
-          check.path(0).asInt(), "", type, kind(check), isOwn ? expected : "", 0);
+          check.after(), "", type, check.kind(), isOwn ? expected : "", 0);
     }
-    if (kind(check) == LibraryTest.Kind.PRINTS) {
-      int cutAt = value % 2 == 0 ? 0 : expected.length();
+    if (check.kind() == LibraryTest.Kind.PRINTS) {
+      int cutAt = check.cut() ? expected.length() : 0;
       return new LibraryTest.Expectation(
-          check.path(0).asInt(), "", STREAMS.get((int) value / 2), kind(check), expected, cutAt);
+          check.after(), "", check.stream(), check.kind(), expected, cutAt);
     }
     return new LibraryTest.Expectation(
-        check.path(0).asInt(),
-        names.getOrDefault(place(id, part), ""),
+        check.after(),
+        names.getOrDefault(check.subject(), ""),
         member.map(CType.Field::name).orElse(""),
-        kind(check),
+        check.kind(),
         expected,
-        check.path(6).asInt());
+        check.size());
   }
 }

@@ -27,25 +27,25 @@ public record FaultRun(UndefinedKind kind, boolean afterCallback, List<SourceSpa
   private static final long TIMEOUT_MILLIS = 120_000;
   private static final Pattern LINE =
       Pattern.compile(
-          "(?m)^finding \\d+ - (\\w+)$(?:\\R(?!finding |@fault ).*)*+\\R@fault (\\d+) ([01])"
+          "(?m)^finding \\d+ - (\\w+)$(?:\\R(?!finding |@fault ).*)*+\\R@fault (\\w+) ([01])"
               + " (.+)$");
 
-  /** By their numbers in {@code memory.h}. */
+  /** By their names in {@code faults.h}. */
   private static final Map<String, UndefinedKind> KINDS =
       Map.of(
-          "1",
+          "OUT_OF_BOUNDS",
           UndefinedKind.OUT_OF_BOUNDS,
-          "2",
+          "NULL_POINTER",
           UndefinedKind.NULL_DEREFERENCE,
-          "3",
+          "DIVISION",
           UndefinedKind.DIVISION_BY_ZERO,
-          "4",
+          "OVERFLOW",
           UndefinedKind.SIGNED_OVERFLOW,
-          "5",
+          "SHIFT",
           UndefinedKind.SHIFT_AMOUNT,
-          "6",
+          "USE_AFTER_FREE",
           UndefinedKind.USE_AFTER_FREE,
-          "7",
+          "INVALID_FREE",
           UndefinedKind.INVALID_FREE);
 
   /** Runs a program that shows findings. Returns the faults by the names of its functions. */

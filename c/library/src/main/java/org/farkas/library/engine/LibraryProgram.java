@@ -14,17 +14,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.Resources;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.library.text.SupportText;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.build.ReplayRuntime;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.language.Language;
@@ -36,60 +33,7 @@ public final class LibraryProgram {
   /** The code of a failure that costs only the library's suite. */
   public static final String NOT_BUILT = "library-not-built";
 
-  private static final Map<String, String> SOURCES =
-      Stream.of(
-              "engine.c",
-              "meter.c",
-              "engine_cpp.c",
-              "meter_cpp.c",
-              "cpp.h",
-              "classes.h",
-              "threads.h",
-              "memory.h",
-              "faults.h",
-              "interceptors.h",
-              "streams.h",
-              "model.h",
-              "feedback.h",
-              "objects.h",
-              "run.h",
-              "values.h",
-              "calls.h",
-              "release.h",
-              "shrink.h",
-              "corpus.h",
-              "tests.h",
-              "success.h",
-              "examples.h",
-              "mutants.h",
-              "effects.h",
-              "printed.h",
-              "files.h",
-              "versions.h")
-          .collect(Collectors.toMap(it -> it, it -> Resources.text(LibraryProgram.class, it)));
-
-  private static final List<String> RUNTIME_FLAGS =
-      List.of(
-          "-std=gnu11",
-          "-O2",
-          "-w",
-          "-fwrapv",
-          "-fno-strict-aliasing",
-          "-fno-delete-null-pointer-checks",
-          "-fno-omit-frame-pointer",
-          "-fno-pie",
-          "-c");
-
-  private static final List<String> INTERCEPTED =
-      Pattern.compile("\\b__wrap_(\\w+)\\(")
-          .matcher(
-              SOURCES.getOrDefault("interceptors.h", "") + SOURCES.getOrDefault("streams.h", ""))
-          .results()
-          .map(it -> it.group(1))
-          .distinct()
-          .toList();
-
-  /** Joins the sections of C++ functions, and gives {@code classes.h} its variables. */
+  /** Joins the sections of C++ functions, and gives {@code language_cpp.c} its variables. */
   private static final String SECTIONS =
       """
       SECTIONS {
@@ -145,7 +89,7 @@ public final class LibraryProgram {
       Path script = Files.writeString(scratch.resolve("sections.ld"), SECTIONS);
       command.addAll(List.of("--force-group-allocation", "-T", script.toString()));
     }
-    Stream.concat(INTERCEPTED.stream(), this.replacements.keySet().stream())
+    Stream.concat(EngineRuntime.INTERCEPTED.stream(), this.replacements.keySet().stream())
         .filter(it -> !defined.contains(it))
         .forEach(it -> command.add("--wrap=" + it));
     objects.forEach(it -> command.add(it.toString()));
@@ -199,18 +143,10 @@ public final class LibraryProgram {
     return DiagnosticException.user(NOT_BUILT, message, "");
   }
 
-  /** Compiles the search, unless the cache has it. */
-  public static Path runtime(String mainFile, Path scratch) {
-    return ReplayRuntime.object(
-        new TreeMap<>(SOURCES), mainFile, ClangTools.unpacked().clang(), RUNTIME_FLAGS, scratch);
-  }
-
   private List<String> inputs(String mainFile, UnaryOperator<String> target) {
     List<String> all =
         new ArrayList<>(
-            List.of(
-                runtime(mainFile + (cpp ? "_cpp.c" : ".c"), scratch).toString(),
-                joined.toString()));
+            List.of(EngineRuntime.object(mainFile, cpp, scratch).toString(), joined.toString()));
     if (cpp) {
       all.add("-Wl,--allow-multiple-definition"); // a suite includes fixtures, as the thunks do
     }

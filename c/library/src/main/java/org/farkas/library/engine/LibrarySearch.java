@@ -11,12 +11,12 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ToolRun;
@@ -129,7 +129,9 @@ public final class LibrarySearch {
 
   /** Runs a program of {@link LibraryProgram#engine}. */
   public static Result run(Path engine, LibraryApi api, Request request) throws IOException {
-    Path input = Files.write(engine.resolveSibling("input"), EngineInput.of(api, request));
+    Path input =
+        Files.writeString(
+            engine.resolveSibling("input"), RecordJson.write(EngineInput.of(api, request)));
     Limits limits = request.limits();
     ToolRun run;
     try (var _ = Activity.SEARCH.start()) {
@@ -142,51 +144,52 @@ public final class LibrarySearch {
               limits.allMillis() * (limits.counted() ? SLOWEST : 1) + MARGIN_MILLIS);
     }
     LibraryProgram.require(run, "its search cannot run");
-    List<JsonNode> lines =
-        run.output()
-            .lines()
-            .map(RecordJson::tree)
-            .sorted(Comparator.comparingInt(it -> it.path("order").asInt()))
-            .toList();
+    return result(api, run.output().lines().map(RecordJson::tree).toList());
+  }
+
+  private static Result result(LibraryApi api, List<JsonNode> lines) {
+    Set<Integer> dropped =
+        messages(lines, "dropped", EngineProtocol.Dropped.class)
+            .map(EngineProtocol.Dropped::order)
+            .collect(Collectors.toSet());
+    List<EngineProtocol.Summary> summaries =
+        messages(lines, "summary", EngineProtocol.Summary.class).toList();
     Result result =
         new Result(
-            new ArrayList<>(),
-            new ArrayList<>(),
+            messages(lines, "test", EngineProtocol.Test.class)
+                .filter(it -> !dropped.contains(it.order()))
+                .sorted(Comparator.comparingInt(EngineProtocol.Test::order))
+                .map(it -> EngineOutput.test(api, it))
+                .collect(Collectors.toCollection(ArrayList::new)),
+            messages(lines, "fault", EngineProtocol.Fault.class)
+                .map(it -> EngineOutput.scenario(api, it))
+                .collect(Collectors.toCollection(ArrayList::new)),
             new ArrayList<>(),
             new HashSet<>(),
             new HashSet<>(),
             new BitSet(),
             new BitSet(),
-            lines.stream().mapToInt(it -> it.path("unpolished").asInt()).sum());
-    Set<JsonNode> dropped =
-        lines.stream().flatMap(it -> it.path("dropped").valueStream()).collect(Collectors.toSet());
-    for (JsonNode line : lines) {
-      if (line.has("checks")) {
-        if (!dropped.contains(line.path("order"))) {
-          result.tests.add(EngineOutput.test(api, line));
-        }
-      } else if (line.has("faults")) {
-        result.faults.add(EngineOutput.test(api, line).scenario());
-      } else if (line.has("statistics")) {
-        DebugLog.log("library search: %s", line.path("statistics").asText());
-        String mutants = line.path("mutants").asText();
-        for (int i = 0; i < mutants.length(); i++) {
-          result.killed.set(i, mutants.charAt(i) == 'k');
-          result.survivors.set(i, mutants.charAt(i) == 's');
-        }
-        IntStream.range(0, api.types().size())
-            .filter(i -> !line.path("made").path(i).asBoolean())
-            .mapToObj(api.types()::get)
-            .filter(it -> !it.isData())
-            .forEach(result.unmade::add);
-        Map.of("builds", result.builders, "unseen", result.unseen)
-            .forEach(
-                (member, names) ->
-                    IntStream.range(0, api.operations().size())
-                        .filter(i -> line.path(member).path(i).asBoolean())
-                        .forEach(i -> names.add(api.operations().get(i).name())));
-      }
+            summaries.stream().mapToInt(EngineProtocol.Summary::unpolished).sum());
+    for (EngineProtocol.Summary summary : summaries) {
+      DebugLog.log("library search: %s", summary.statistics());
+      summary.killed().forEach(result.killed::set);
+      summary.survivors().forEach(result.survivors::set);
+      IntStream.range(0, api.types().size())
+          .filter(i -> !summary.madeTypes().contains(i))
+          .mapToObj(api.types()::get)
+          .filter(it -> !it.isData())
+          .forEach(result.unmade::add);
+      summary.builders().forEach(i -> result.builders.add(api.operations().get(i).name()));
+      summary.unseen().forEach(i -> result.unseen.add(api.operations().get(i).name()));
     }
     return result;
+  }
+
+  /** The messages of one kind. Other lines may be text that the library has printed. */
+  private static <T extends Record> Stream<T> messages(
+      List<JsonNode> lines, String kind, Class<T> type) {
+    return lines.stream()
+        .filter(it -> it.has(kind))
+        .map(it -> RecordJson.parse(it.path(kind).toString(), type));
   }
 }

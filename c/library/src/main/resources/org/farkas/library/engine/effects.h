@@ -21,7 +21,7 @@ static void note_needed_calls(struct scenario *scenario) {
 
 static void note_needed_calls_of_tests(void) {
   static struct scenario scenario;
-  for (int next; (next = NEXT(shared->next_noted)) < test_count + operation_count && now_millis() < polish_end;) {
+  for (int next; (next = NEXT(shared->next_noted)) < test_count + library.operation_count && now_millis() < polish_end;) {
     if (tests[next].polished) unpack(&scenario, tests[next].polished), note_needed_calls(&scenario);
   }
 }
@@ -37,8 +37,8 @@ static int still_needs_key_call(struct scenario *scenario) { return execute(scen
 /* A random function that shares a word with that of the test, as the getter of a setting does; or -1. */
 static int related_operation(const struct scenario *scenario, int at) {
   int chosen = -1;
-  for (int i = 0, found = 0; i < operation_count; i++) {
-    int is_related = operations[i].topics & operations[current->key_operation].topics && operations[i].purpose == CALL;
+  for (int i = 0, found = 0; i < library.operation_count; i++) {
+    int is_related = library.operations[i].topics & library.operations[current->key_operation].topics && library.operations[i].purpose == CALL;
     if (is_related && i != current->key_operation && uses_object_of(scenario, at, i) && one_in(++found)) chosen = i;
   }
   return chosen;
@@ -52,7 +52,7 @@ static void add_related_call(struct scenario *scenario, int at) {
 
 /* Takes an entry that has the call, or inserts the call into one, preferably one that has an object for it. */
 static int draft_key_call(struct scenario *scenario) {
-  const struct operation *operation = &operations[current->key_operation];
+  const struct operation *operation = &library.operations[current->key_operation];
   const struct entry *caller = one_in(2) ? ANY_OF(operation->callers) : 0;
   if (caller && last_call(caller, operation) >= 0) {
     unpack(scenario, caller);
@@ -96,12 +96,12 @@ static int draft_effect(struct scenario *scenario) {
 
 static void add_effect_test(struct scenario *scenario) {
   if (!add_releases(scenario) || !is_stable(scenario) || !needs_key_call(scenario)) return;
-  still_holds = still_needs_key_call, shrink_limit = unshared_work + 12 * WORK_PER_PICK;
+  still_holds = still_needs_key_call, shrink_limit = worker.unshared_work + 12 * WORK_PER_PICK;
   shrink_all(scenario);
   if (!ignores_addresses(scenario) || !is_stable(scenario) || !needs_key_call(scenario) || !is_stable(scenario)) return;
   int key = key_position(scenario);
   keep_test(scenario, key, succeeds(scenario, key));
-  operations[current->key_operation].is_needed = 1;
+  library.operations[current->key_operation].is_needed = 1;
   note_needed_calls(scenario);
 }
 
@@ -109,12 +109,12 @@ static void add_effect_test(struct scenario *scenario) {
 static void add_effect_tests(void) {
   static struct scenario scenario;
   pid_t parent = getppid();
-  for (int next; (next = NEXT(shared->next_effect)) < EFFECT_ROUNDS * operation_count && now_millis() < polish_end && getppid() == parent;) {
-    struct operation *operation = &operations[next % operation_count];
+  for (int next; (next = NEXT(shared->next_effect)) < EFFECT_ROUNDS * library.operation_count && now_millis() < polish_end && getppid() == parent;) {
+    struct operation *operation = &library.operations[next % library.operation_count];
     if (!operation->wanted || operation->purpose != CALL || operation->is_needed || is_destructor(operation)) continue;
     if (__sync_lock_test_and_set(&operation->is_drafted, 1)) continue;
-    current = effect_test_of(next % operation_count);
-    current->key_operation = operation - operations, allowed_flaws = next / operation_count >= ORDINARY_ROUNDS;
+    current = effect_test_of(next % library.operation_count);
+    current->key_operation = operation - library.operations, allowed_flaws = next / library.operation_count >= ORDINARY_ROUNDS;
     for (int i = 0; i < DRAFTS_PER_ROUND && !operation->is_needed && now_millis() < polish_end; i++) {
       if (draft_effect(&scenario) && needs_key_call(&scenario)) add_effect_test(&scenario);
     }

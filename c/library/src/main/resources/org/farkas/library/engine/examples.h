@@ -5,7 +5,7 @@ enum { MAX_DRAFTS = 1000, MAX_POLISHED = 3 };
 static int last_call(const struct entry *entry, const struct operation *operation) {
   const struct step *step = (void *)entry->steps;
   int last = -1;
-  for (int i = 0; i < entry->count && !step->releases; i++, step = (void *)step + packed_size(step)) {
+  for (int i = 0; i < entry->count && !step->releases; i++, step = next_packed(step)) {
     if (operation_of(step) == operation) last = i;
   }
   return last;
@@ -17,7 +17,7 @@ static int last_call(const struct entry *entry, const struct operation *operatio
  */
 static int draft_example(struct scenario *scenario, struct operation *operation, int try) {
   for (int k = 0; k < operation->count + 2; k++) {
-    const struct entry *entry = cheapest[goal_of_output(operation, k < operation->count ? k : RESULT + operation->count + 1 - k)];
+    const struct entry *entry = corpus.cheapest[goal_of_output(operation, k < operation->count ? k : RESULT + operation->count + 1 - k)];
     if (entry && try-- == 0) return unpack(scenario, entry), scenario->count = last_call(entry, operation) + 1;
   }
   for (int i = 0; i < 20; i++) {
@@ -27,9 +27,9 @@ static int draft_example(struct scenario *scenario, struct operation *operation,
     scenario->count = body_size(scenario);
     if (!execute(scenario, QUICK)) continue;
     for (int k = 0; k < MAX(operation->count, 1); k++) {
-      for (struct object *each = objects; each < objects + object_count; each++) {
+      for (struct object *each = pool.objects; each < pool.objects + pool.count; each++) {
         if (operation->count && !fits(operation, &operation->parameters[k], each)) continue;
-        add_call(scenario, scenario->count, operation - operations, 0, 0);
+        add_call(scenario, scenario->count, operation - library.operations, 0, 0);
         return 1;
       }
     }
@@ -39,19 +39,19 @@ static int draft_example(struct scenario *scenario, struct operation *operation,
 
 /* Whether the last call of a scenario is worth a test. The last run is then that of the scenario with its releases. */
 static int is_promising(struct scenario *scenario, const struct operation *operation) {
-  learns_purity = 1;
+  purity.learns = 1;
   int runs = execute(scenario, FIRST), key = scenario->count - 1;
-  learns_purity = 0;
+  purity.learns = 0;
   if (!runs || key < 0 || operation_of(&scenario->steps[key]) != operation || !succeeds(scenario, key)) return 0;
   int is_seen = effects[key].changes_state;
-  for (int i = 0; i < observing->count; i++) is_seen |= observing->all[i].step == key && (observing->all[i].part != RESULT || !acts(operation));
+  for (int i = 0; i < observer.current->count; i++) is_seen |= observer.current->all[i].step == key && (observer.current->all[i].part != RESULT || !acts(operation));
   return (is_seen || operation->parameters[RESULT].role == OBJECT) && add_releases(scenario) && is_stable(scenario) && body_size(scenario) == key + 1;
 }
 
 /* The purpose of such a test is the path and the outputs of its last call, and that the call changes something. */
 static void add_example(struct operation *operation, long work) {
   static struct scenario scenario;
-  for (int try = 0, polished = 0; try < MAX_DRAFTS && polished < MAX_POLISHED && unshared_work < work && !current->polished; try++) {
+  for (int try = 0, polished = 0; try < MAX_DRAFTS && polished < MAX_POLISHED && worker.unshared_work < work && !current->polished; try++) {
     if (!draft_example(&scenario, operation, try)) continue;
     scenario.steps[scenario.count - 1].times = 1;
     if (!is_promising(&scenario, operation)) continue;
@@ -60,32 +60,31 @@ static void add_example(struct operation *operation, long work) {
     *current = (struct test){pack(&scenario), 0, share(run.touched_count * sizeof(int)), .only_shows = 1};
     current->must_change = effects[key].changes_state, current->key_id = scenario.steps[key].id;
     for (int i = 0; i < run.touched_count; i++) {
-      if (first_steps[touched[i]] == key && !is_detail(touched[i])) current->purpose[current->purpose_count++] = touched[i];
+      if (feedback.first_steps[feedback.touched[i]] == key && !is_detail(feedback.touched[i])) current->purpose[current->purpose_count++] = feedback.touched[i];
     }
-    polished++, polish_test(work - unshared_work);
+    polished++, polish_test(work - worker.unshared_work);
   }
 }
 
 static void add_examples(void) {
   pid_t parent = getppid();
-  for (int next; (next = NEXT(shared->next_example)) < operation_count && getppid() == parent;) {
-    struct operation *operation = &operations[next];
+  for (int next; (next = NEXT(shared->next_example)) < library.operation_count && getppid() == parent;) {
+    struct operation *operation = &library.operations[next];
     long left = MAX(polish_end - now_millis(), 0) * settings.workers * WORK_PER_MILLI;
     if (!operation->wanted || operation->purpose != CALL || !operation->admitted || operation->has_example || is_destructor(operation)) continue;
     current = example_of(next);
-    add_example(operation, left / (operation_count - next) * 4);
+    add_example(operation, left / (library.operation_count - next) * 4);
   }
 }
 
 /* The tests have been printed. This prints the numbers of those that the suite can do without. */
 static void drop_plain_tests(void) {
-  int *users = share(goal_count * sizeof(int)), dropped = 0;
+  int *users = share(library.goal_count * sizeof(int));
   for (struct test *each = tests; each < end_of_tests(); each++) {
     /* A new test may do all that an earlier test of its function does. */
     each->is_plain |= (!each->is_example && example_of(each->key_operation)->polished) || effect_test_of(each->key_operation)->polished;
     for (int i = 0; each->polished && each->polished->cost < FAILURE_COST && i < each->polished->goal_count; i++) users[each->polished->goals[i]]++;
   }
-  PRINT("{\"dropped\":[");
   for (struct test *each = tests + test_count; each-- > tests;) {
     int is_needed = !each->polished || !each->is_plain || each->polished->cost >= FAILURE_COST;
     for (int i = 0; i < each->purpose_count; i++) is_needed |= users[each->purpose[i]] < 2;
@@ -97,10 +96,8 @@ static void drop_plain_tests(void) {
     }
     for (int i = 0; i < each->polished->goal_count; i++) users[each->polished->goals[i]] -= users[each->polished->goals[i]] > 0;
     each->polished = 0;
-    PRINT("%s%ld", dropped++ ? "," : "", each - tests);
+    print_dropped(each - tests);
   }
-  PRINT("]");
-  end_line();
 }
 
 /* The new tests follow the others. */
@@ -111,11 +108,9 @@ static void take_new_tests(void) {
 }
 
 /* Whether tests of the interface cannot show what a function does. In C, direct tests then set its state. */
-static int is_unseen(const struct operation *operation) {
-#ifndef FARKAS_CPP
+int is_unseen(const struct operation *operation) {
   int role = operation->parameters[RESULT].role;
-  int has_only_defaults = operation->wanted && operation->admitted && role != NOTHING && !cheapest[goal_of_output(operation, RESULT + 1)];
-  if (has_only_defaults && !acts(operation)) return 1;
-#endif
+  int has_only_defaults = operation->wanted && operation->admitted && role != NOTHING && !corpus.cheapest[goal_of_output(operation, RESULT + 1)];
+  if (!language.is_cpp && has_only_defaults && !acts(operation)) return 1;
   return operation->hides_effect && !operation->shows_effect;
 }

@@ -5,7 +5,7 @@ static long shrink_limit; /* of unshared_work */
 static struct scenario draft;
 static int is_polishing; /* whether the search has ended, so that looks count for more than speed */
 
-static int may_shrink(void) { return unshared_work < shrink_limit; }
+static int may_shrink(void) { return worker.unshared_work < shrink_limit; }
 
 static int accept_draft(struct scenario *scenario) {
   if (!may_shrink() || !still_holds(&draft)) return 0;
@@ -27,7 +27,7 @@ static int remove_with_users(struct scenario *scenario, int at) {
   return draft.count > 0 && draft.count < scenario->count - 1 && accept_draft(scenario);
 }
 
-static void shrink_steps(struct scenario *scenario) {
+void shrink_steps(struct scenario *scenario) {
   for (int at = scenario->count - 1; at >= 0 && scenario->count > 1; at = MIN(at, scenario->count) - 1) {
     copy(&draft, scenario);
     remove_step(&draft, at);
@@ -43,7 +43,7 @@ static void shrink_steps(struct scenario *scenario) {
 /* Whether an operation makes a variable of the class that another makes, from its first arguments. */
 static int is_simpler_maker(const struct operation *simple, const struct operation *other) {
   const struct parameter *made = &simple->parameters[RESULT];
-  int fits = made->by_value && made->type == other->parameters[RESULT].type && types[made->type].is_class && simple->count <= other->count;
+  int fits = made->by_value && made->type == other->parameters[RESULT].type && library.types[made->type].is_class && simple->count <= other->count;
   for (int k = 0; fits && k < simple->count; k++) fits = !memcmp(&simple->parameters[k], &other->parameters[k], __builtin_offsetof(struct parameter, choice_count));
   return fits && (simple->count < other->count || !other->parameters[RESULT].by_value);
 }
@@ -51,8 +51,8 @@ static int is_simpler_maker(const struct operation *simple, const struct operati
 /* An object of a class gets the constructor with the fewest arguments, and is a variable that the test need not delete. */
 static void simplify_objects(struct scenario *scenario) {
   for (int at = 0; at < body_size(scenario); at++) {
-    for (int other = 0; other < operation_count && at < scenario->count; other++) {
-      if (!is_simpler_maker(&operations[other], operation_of(&scenario->steps[at]))) continue;
+    for (int other = 0; other < library.operation_count && at < scenario->count; other++) {
+      if (!is_simpler_maker(&library.operations[other], operation_of(&scenario->steps[at]))) continue;
       copy(&draft, scenario);
       draft.steps[at].operation = other;
       for (int end = draft.count - 1; end > at && draft.steps[end].releases; end--) {
@@ -78,10 +78,10 @@ static int try_value(struct scenario *scenario, int at, int k, long value) {
 }
 
 /* Removes ever smaller parts, down to a fraction of the data. Short data stays, because it shows more in results. */
-static void shrink_data(struct scenario *scenario, int at, int k, int fraction) {
+void shrink_data(struct scenario *scenario, int at, int k, int fraction) {
   struct argument *now = &scenario->steps[at].arguments[k];
   const struct parameter *parameter = parameter_of(&scenario->steps[at], k);
-  int width = types[parameter->type].size, least = 3 * width;
+  int width = library.types[parameter->type].size, least = 3 * width;
   if (!is_input(parameter) && now->size) try_argument(scenario, at, k, (struct argument){.value = MAX(now->value, now->size / width)});
   if (now->value > 64 || parameter->constant) {
     for (int size = parameter->constant ? 0 : 64; size < now->value && !try_value(scenario, at, k, size);) size = MAX(2 * size, 16);
@@ -99,7 +99,7 @@ static int is_printable(byte each) { return (each >= ' ' && each < 127) || each 
 
 static void make_printable(struct scenario *scenario, int at, int k) {
   struct argument *now = &scenario->steps[at].arguments[k];
-  const struct type *type = &types[parameter_of(&scenario->steps[at], k)->type];
+  const struct type *type = &library.types[parameter_of(&scenario->steps[at], k)->type];
   for (int i = 0; i < now->size && (type->size == 1 || type->is_text) && may_shrink(); i += type->size) {
     if (is_printable(now->bytes[i])) continue;
     struct argument plain = *now;
@@ -145,7 +145,7 @@ static void shrink_number(struct scenario *scenario, int at, int k) {
   }
 }
 
-static void shrink_numbers(struct scenario *scenario, int at) {
+void shrink_numbers(struct scenario *scenario, int at) {
   FOR_PARAMETERS(&scenario->steps[at]) {
     if (parameter_of(&scenario->steps[at], k)->role == NUMBER && !try_value(scenario, at, k, 0) && labs(scenario->steps[at].arguments[k].value) > 1024) {
       shrink_number(scenario, at, k);
@@ -169,7 +169,7 @@ static void shrink_arguments(struct scenario *scenario, int at) {
   keep_bytes(scenario);
 }
 
-static void shrink_all(struct scenario *scenario) {
+void shrink_all(struct scenario *scenario) {
   shrink_steps(scenario);
   simplify_objects(scenario);
   for (int at = scenario->count - 1; at >= 0; at--) shrink_arguments(scenario, at);

@@ -1,4 +1,4 @@
-/* Chooses the tests from the corpus, shrinks them, adds observers, and prints them for EngineOutput.java. */
+/* Chooses the tests from the corpus, shrinks them, adds observers, and prints them. */
 
 /* The purpose of a test is the goals that the suite needs it for. */
 static struct test {
@@ -10,13 +10,14 @@ static struct test {
   int only_shows; /* whether it is wanted only as the first use of a function */
   int must_change, key_id; /* whether the step with this id must change the state */
 } *tests, *current;
-static int test_count, allowed_flaws;
+int test_count;
+static int allowed_flaws;
 static long polish_end;
 
 /* After the chosen tests, each function has a place for a first use, and one for a test of its effect. */
 static struct test *example_of(int operation) { return &tests[test_count + operation]; }
-static struct test *effect_test_of(int operation) { return &tests[test_count + operation_count + operation]; }
-static struct test *end_of_tests(void) { return effect_test_of(operation_count); }
+static struct test *effect_test_of(int operation) { return &tests[test_count + library.operation_count + operation]; }
+static struct test *end_of_tests(void) { return effect_test_of(library.operation_count); }
 
 static int by_cost(const void *one, const void *other) {
   const struct entry *a = ((struct test *)one)->entry, *b = ((struct test *)other)->entry;
@@ -25,7 +26,7 @@ static int by_cost(const void *one, const void *other) {
 
 /* A test with an injected failure, or a much longer one, does not replace a plain one. */
 static int stands_for(const struct entry *entry, int goal) {
-  return is_wanted(goal) && cheapest[goal] && entry->cost <= cheapest[goal]->cost + 100;
+  return is_wanted(goal) && corpus.cheapest[goal] && entry->cost <= corpus.cheapest[goal]->cost + 100;
 }
 
 /* Gives a test the details of its entry that no other has. */
@@ -37,11 +38,11 @@ static void take_details(struct test *test, byte *taken) {
 
 /* The shortest inputs hide many mistakes, so without mutants a third more tests have the most details for their cost. */
 static void add_detailed_tests(void) {
-  byte *taken = share(goal_count);
-  int most = mutant_count ? 0 : test_count + test_count / 3 + MIN(test_count, 20);
+  byte *taken = share(library.goal_count);
+  int most = switches.mutant_count ? 0 : test_count + test_count / 3 + MIN(test_count, 20);
   for (int i = 0; i < test_count && tests[i].entry->cost < FAILURE_COST; i++) take_details(&tests[i], taken);
   for (int price = 4; price < 600; price += price / 2) {
-    for (int i = 0; i < MIN(shared->entry_count, MAX_ENTRIES) && test_count < MIN(most, goal_count); i++) {
+    for (int i = 0; i < MIN(shared->entry_count, MAX_ENTRIES) && test_count < MIN(most, library.goal_count); i++) {
       struct entry *entry = shared->entries[i];
       int gain = 0;
       for (int n = 0; entry && n < entry->goal_count; n++) gain += is_detail(entry->goals[n]) && !taken[entry->goals[n]];
@@ -53,10 +54,10 @@ static void add_detailed_tests(void) {
 }
 
 static void choose_tests(void) {
-  int *users = share(goal_count * sizeof(int)), count = 0;
-  tests = share((goal_count + 2 * operation_count) * sizeof *tests);
-  for (int goal = 0; goal < goal_count; goal++) {
-    struct entry *entry = cheapest[goal];
+  int *users = share(library.goal_count * sizeof(int)), count = 0;
+  tests = share((library.goal_count + 2 * library.operation_count) * sizeof *tests);
+  for (int goal = 0; goal < library.goal_count; goal++) {
+    struct entry *entry = corpus.cheapest[goal];
     if (!entry || !is_wanted(goal) || entry->spent < 0) continue;
     entry->spent = -1, tests[count++].entry = entry;
     for (int i = 0; i < entry->goal_count; i++) users[entry->goals[i]] += stands_for(entry, entry->goals[i]);
@@ -78,13 +79,13 @@ static void choose_tests(void) {
 }
 
 static int serves_purpose(struct scenario *scenario) {
-  learns_purity = current->must_change;
+  purity.learns = current->must_change;
   int runs = execute(scenario, QUICK), changes = !current->must_change;
-  learns_purity = 0;
+  purity.learns = 0;
   for (int at = 0; at < scenario->count; at++) changes |= scenario->steps[at].id == current->key_id && effects[at].changes_state;
   if (!runs || !changes || run.failures + run.oddities > allowed_flaws) return 0;
   for (int i = 0; i < current->purpose_count; i++) {
-    if (!counts[current->purpose[i]]) return 0;
+    if (!feedback.counts[current->purpose[i]]) return 0;
   }
   return leaked_blocks() == 0;
 }
@@ -93,8 +94,8 @@ static int serves_purpose(struct scenario *scenario) {
 static int key_step(const struct scenario *scenario) {
   int body = body_size(scenario), key = -1, release = 0;
   for (int *goal = current->purpose; goal < current->purpose + current->purpose_count; goal++) {
-    if (counts[*goal] && first_steps[*goal] < body) key = MAX(key, first_steps[*goal]);
-    else if (counts[*goal]) release = first_steps[*goal];
+    if (feedback.counts[*goal] && feedback.first_steps[*goal] < body) key = MAX(key, feedback.first_steps[*goal]);
+    else if (feedback.counts[*goal]) release = feedback.first_steps[*goal];
   }
   return MIN(key < 0 ? release : key, scenario->count - 1);
 }
@@ -104,7 +105,7 @@ static int shown_by(const struct scenario *scenario, int at, uint64_t *sum) {
   const struct operation *called = operation_of(&scenario->steps[at]);
   int score = 0, returns_status = called->parameters[RESULT].domain == CLOSED && called->count > 1;
   *sum = 0;
-  for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
+  for (struct observation *each = observer.current->all; each < observer.current->all + observer.current->count; each++) {
     if (each->step != at || each->kind == DEVICE || each->kind == PRINTS || (returns_status && each->part == RESULT)) continue;
     *sum = mix(*sum + 1 + 1000 * each->kind + each->value + hash(each->bytes, MIN(each->size, MAX_TEXT)));
     score += each->size ? 8 + MIN(each->size, 40) : each->kind == NOT_NULL ? 0 : each->kind >= IS_SAME ? 5 : each->value > 0 ? 4 : 0;
@@ -126,11 +127,11 @@ static int gives_item(const struct operation *operation) {
 }
 
 /* A call of such a function, with the object as its only one. */
-static int make_observer(const struct scenario *scenario, struct operation *operation, const struct object *object, struct step *step) {
+int make_observer(const struct scenario *scenario, struct operation *operation, const struct object *object, struct step *step) {
   int found = 0;
-  int is_getter = operation->count == 1 && operation->parameters[0].constant && types[operation->parameters[0].type].is_class;
+  int is_getter = operation->count == 1 && operation->parameters[0].constant && library.types[operation->parameters[0].type].is_class;
   if (operation->purpose != CALL || !(is_getter || operation->successes[0]) || !(is_pure(operation) || gives_item(operation))) return 0;
-  if (is_getter) step->operation = operation - operations;
+  if (is_getter) step->operation = operation - library.operations;
   else copy_step(step, ANY_OF(operation->successes) ?: operation->successes[0]);
   step->times = 1, step->releases = 0;
   FOR_PARAMETERS(step) {
@@ -139,7 +140,7 @@ static int make_observer(const struct scenario *scenario, struct operation *oper
       step->arguments[k] = (struct argument){MADE, 0, object->id, object->part}, found = 1;
     } else if (parameter->role == DATA && !parameter->constant) {
       step->arguments[k] = (struct argument){.value = 256};
-    } else if (step->arguments[k].mode == MADE || parameter->role == STREAM || (types[parameter->type].is_state && !types[parameter->type].field_count)) {
+    } else if (step->arguments[k].mode == MADE || parameter->role == STREAM || (library.types[parameter->type].is_state && !library.types[parameter->type].field_count)) {
       return 0;
     } else if (parameter->role == DATA || parameter->role == ANY || (parameter->role == NUMBER && one_in(2))) {
       repeat_value(scenario, step, k);
@@ -174,8 +175,8 @@ static int rate_observer(const struct scenario *scenario, int key, const struct 
   return score / 4 + (lacks_checks || only_result) * 2;
 }
 
-static int is_subject(const struct object *object) {
-  const struct type *type = &types[object->type];
+int is_subject(const struct object *object) {
+  const struct type *type = &library.types[object->type];
   return !type->is_data && !type->is_shown && (type->is_class || !object->parameter->by_value) && object->was_usable;
 }
 
@@ -188,12 +189,12 @@ static void add_observer(struct scenario *scenario, int key) {
   copy(&longer, scenario);
   longer.count = body;
   if (!execute(&longer, QUICK)) return;
-  for (struct object *each = objects + object_count; each-- > objects && count < COUNT(subjects);) {
+  for (struct object *each = pool.objects + pool.count; each-- > pool.objects && count < COUNT(subjects);) {
     if (is_subject(each) && (!only_result || (each->id == scenario->steps[key].id && each->part == RESULT))) subjects[count++] = *each;
   }
-  for (int i = 0; i < OBSERVER_TRIES * count * operation_count && may_shrink(); i++) {
-    struct operation *called = &operations[i / count % operation_count];
-    if ((called->count == 1 && i >= count * operation_count) || !make_observer(scenario, called, &subjects[i % count], &step)) continue;
+  for (int i = 0; i < OBSERVER_TRIES * count * library.operation_count && may_shrink(); i++) {
+    struct operation *called = &library.operations[i / count % library.operation_count];
+    if ((called->count == 1 && i >= count * library.operation_count) || !make_observer(scenario, called, &subjects[i % count], &step)) continue;
     int score = rate_observer(scenario, key, &step, best_score);
     operation_of(&step)->observations++;
     if (score > best_score) best_score = score, best = step;
@@ -214,49 +215,7 @@ static int ignores_result(const struct scenario *scenario, int key) {
       if (step->arguments[k].mode == MADE && step->arguments[k].from == scenario->steps[key].id) return 0;
     }
   }
-  return returned->role == OBJECT && types[returned->type].is_class;
-}
-
-static char line[1 << 20], *line_end = line;
-#define PRINT(...) (line_end += snprintf(line_end, 256, __VA_ARGS__), line_end -= line_end > line + sizeof line - 4096 ? 256 : 0)
-
-static void print_bytes(const byte *bytes, int size) {
-  PRINT("\"");
-  for (int i = 0; i < size; i++) PRINT("%02x", bytes[i]);
-  PRINT("\"]");
-}
-
-/* One write keeps the lines of several workers apart. */
-static void end_line(void) {
-  PRINT("}\n");
-  write(output, line, line_end - line);
-  line_end = line;
-}
-
-static void print_steps(const struct scenario *scenario) {
-  PRINT("{\"steps\":[");
-  for (const struct step *step = scenario->steps; step < scenario->steps + scenario->count; step++) {
-    PRINT("%s[%d,%d,%d", step > scenario->steps ? "," : "", step->operation, step->id, step->times);
-    FOR_PARAMETERS(step) {
-      const struct argument *each = &step->arguments[k];
-      PRINT(",[%d,%d,%d,%d,%ld,", each->mode, each->counted || parameter_of(step, k)->was_cell, each->from, each->part, each->value);
-      print_bytes(each->bytes, has_bytes(step, k) ? each->size : 0);
-    }
-    PRINT("]");
-  }
-  PRINT("]");
-}
-
-static void print_test(const struct scenario *scenario, int key, long order, int is_example) {
-  print_steps(scenario);
-  PRINT(",\"order\":%ld,\"key\":%d,\"succeeds\":%d,", order, key, is_example);
-  PRINT("\"keepsBlocks\":%d,\"keepsState\":%d,\"checks\":[", live_blocks > 0, has_changed_variables());
-  for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
-    PRINT("%s[%d,%d,%d,%d,%d,%ld,%d,", each > observing->all ? "," : "", each->step, each->id, each->part, each->field, each->kind, each->value, each->size);
-    print_bytes(each->bytes, each->kind == HAS_CHECKSUM ? 0 : each->size);
-  }
-  PRINT("]");
-  end_line();
+  return returned->role == OBJECT && library.types[returned->type].is_class;
 }
 
 /* Notes which functions change the state, and whether a check of the same step sees more than their result. */
@@ -265,21 +224,21 @@ static void note_hidden_effects(const struct scenario *scenario) {
     struct operation *called = operation_of(&scenario->steps[at]);
     called->hides_effect |= effects[at].changes_state;
     called->shows_effect |= effects[at].frees || effects[at].callbacks > 0 || called->builds;
-    for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
+    for (struct observation *each = observer.current->all; each < observer.current->all + observer.current->count; each++) {
       called->shows_effect |= each->step == at && (each->part != RESULT || each->field != WHOLE || each->kind > NOT_NULL);
     }
   }
 }
 
 /* A table that hashes pointers may look stable in three layouts, but not in many. */
-static int ignores_addresses(struct scenario *scenario) {
+int ignores_addresses(struct scenario *scenario) {
   int same = execute(scenario, FIRST);
   uint64_t path = run.path;
   for (int i = 1; i <= 16 && same; i++) {
-    address_shift = mix(i) % (3 * ITEMS);
+    heap.address_shift = mix(i) % (3 * ITEMS);
     same = execute(scenario, FIRST) && run.path == path;
   }
-  address_shift = 0;
+  heap.address_shift = 0;
   return same;
 }
 
@@ -290,7 +249,7 @@ static void keep_test(struct scenario *scenario, int key, int is_example) {
   operation_of(&scenario->steps[key])->has_example |= is_example;
   struct entry *polished = pack(scenario);
   polished->cost = cost_of(scenario), polished->goal_count = run.touched_count;
-  polished->goals = memcpy(share(run.touched_count * sizeof(int)), touched, run.touched_count * sizeof(int));
+  polished->goals = memcpy(share(run.touched_count * sizeof(int)), feedback.touched, run.touched_count * sizeof(int));
   current->polished = polished, current->is_plain = is_plain(scenario, key);
   current->key_operation = scenario->steps[key].operation, current->is_example = is_example;
 }
@@ -302,22 +261,22 @@ static void polish_test(long work) {
   if (!is_stable(&whole) && !(add_releases(&whole) && is_stable(&whole))) return;
   int count = 0;
   for (int i = 0; i < current->purpose_count; i++) {
-    if (counts[current->purpose[i]]) current->purpose[count++] = current->purpose[i];
+    if (feedback.counts[current->purpose[i]]) current->purpose[count++] = current->purpose[i];
   }
   if ((current->purpose_count = count) == 0) return;
   copy(&scenario, &whole);
-  still_holds = serves_purpose, allowed_flaws = run.failures + run.oddities, shrink_limit = unshared_work + work / 2;
+  still_holds = serves_purpose, allowed_flaws = run.failures + run.oddities, shrink_limit = worker.unshared_work + work / 2;
   shrink_all(&scenario);
   if (!may_shrink() && current->only_shows) return;
   if (!may_shrink()) NEXT(shared->unpolished);
   if (!is_stable(&scenario) && (copy(&scenario, &whole), !is_stable(&scenario))) return;
   int key = key_step(&scenario), has_effect = effects[key].changes_state;
-  for (int i = 0; i < object_count; i++) has_effect |= objects[i].id == scenario.steps[key].id && !types[objects[i].type].is_data && *objects[i].variable;
+  for (int i = 0; i < pool.count; i++) has_effect |= pool.objects[i].id == scenario.steps[key].id && !library.types[pool.objects[i].type].is_data && *pool.objects[i].variable;
   /* A call that changes nothing needs a check that says so. */
-  lacks_checks = observing->count == 0 || observing->all[observing->count - 1].step < key;
+  lacks_checks = observer.current->count == 0 || observer.current->all[observer.current->count - 1].step < key;
   has_effect |= lacks_checks;
   /* Without a check, the test would be dropped. */
-  shrink_limit = unshared_work + MAX(work, lacks_checks * 4 * WORK_PER_PICK);
+  shrink_limit = worker.unshared_work + MAX(work, lacks_checks * 4 * WORK_PER_PICK);
   for (int i = 0; i < MAX_OBSERVERS && has_effect && key < body_size(&scenario); i++) {
     observer_score = 0;
     add_observer(&scenario, key);
@@ -325,7 +284,7 @@ static void polish_test(long work) {
   }
   /* It is checked even if it is empty, or if other objects show more. */
   only_result = key < body_size(&scenario) && ignores_result(&scenario, key);
-  if (only_result) shrink_limit = MAX(shrink_limit, unshared_work + WORK_PER_PICK), add_observer(&scenario, key);
+  if (only_result) shrink_limit = MAX(shrink_limit, worker.unshared_work + WORK_PER_PICK), add_observer(&scenario, key);
   only_result = 0;
   if (!ignores_addresses(&scenario) || !is_stable(&scenario)) return;
   int is_example = shows_success(&scenario, key);
@@ -333,9 +292,9 @@ static void polish_test(long work) {
   keep_test(&scenario, key, is_example);
 }
 
-static void replay(void) {
+void replay(void) {
   static struct scenario scenario;
-  for (int next; (next = NEXT(shared->next_seed)) < seed_count;) {
+  for (int next; (next = NEXT(shared->next_seed)) < seeds.count;) {
     make_seed(&scenario, next);
     if (is_stable(&scenario) && scenario.count) print_test(&scenario, 0, next, 0);
   }
@@ -351,18 +310,16 @@ static void polish_fault(int index) {
   static struct scenario scenario;
   if (!(wanted_place = shared->faults[index].place)) return;
   unpack(&scenario, shared->faults[index].entry);
-  still_holds = still_faults, shrink_limit = unshared_work + 4 * WORK_PER_PICK;
+  still_holds = still_faults, shrink_limit = worker.unshared_work + 4 * WORK_PER_PICK;
   shrink_steps(&scenario);
   for (int at = scenario.count - 1; at >= 0; at--) shrink_arguments(&scenario, at);
   if (!still_faults(&scenario)) return;
   /* A string literal would have one more byte. */
   struct step *last = &scenario.steps[scenario.count - 1];
   FOR_PARAMETERS(last) {
-    if (has_bytes(last, k) && (parameter_of(last, k)->type == BYTES_TYPE || parameter_of(last, k)->type == VOID_TYPE)) last->arguments[k].value = elements[k];
+    if (has_bytes(last, k) && (parameter_of(last, k)->type == BYTES_TYPE || parameter_of(last, k)->type == VOID_TYPE)) last->arguments[k].value = farkas_lengths[k];
   }
-  print_steps(&scenario);
-  PRINT(",\"faults\":true");
-  end_line();
+  print_fault(&scenario);
 }
 
 static void polish(void) {

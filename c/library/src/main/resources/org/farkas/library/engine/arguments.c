@@ -1,0 +1,206 @@
+#include "arguments.h"
+
+#include "feedback.h"
+#include "files.h"
+#include "heap.h"
+#include "language.h"
+#include "model.h"
+#include "objects.h"
+#include "observations.h"
+#include "scenario.h"
+#include "thunks.h"
+
+enum {
+  STREAM_BYTES = 1024, /* TestStatements.java has the same size. */
+  MIN_ARRAY_ELEMENTS = 16, /* A cell that has turned out to be an array gets this many. */
+};
+
+struct call call;
+
+/* Tells whether the types allow an argument that is unlikely to be meant for the parameter. */
+static int is_misread(const struct step *step, const struct parameter *to,
+                      const struct object *object) {
+  if (step->releases || !*object->variable || object->type > VOID_TYPE) {
+    return 0;
+  }
+  if (to->role == VARIABLE && object->part == RESULT) {
+    return 1;
+  }
+  return to->type == TEXT_TYPE && to->partner < 0 && !(object->of_test && to->is_written)
+         && terminated_length(*object->variable) < 0;
+}
+
+int find_objects(struct step *step) {
+  FOR_PARAMETERS(step) {
+    struct argument *argument = &step->arguments[k];
+    struct parameter *parameter = parameter_of(step, k);
+    call.passed[k] = 0;
+    if (argument->mode != MADE) {
+      continue;
+    }
+    struct object *object = find_object(argument->from, argument->part);
+    for (int i = pool.count; !object || !fits(operation_of(step), parameter, object);
+         object = &pool.objects[--i]) {
+      if (i == 0 || step->releases) {
+        return 0;
+      }
+    }
+    call.passed[k] = object;
+    argument->from = object->id;
+    argument->part = object->part;
+    run.oddities += is_misread(step, parameter, object);
+    for (int other = 0; other < k; other++) {
+      run.oddities += call.passed[other] == object;
+    }
+  }
+  return 1;
+}
+
+static byte *make_data(struct step *step, int k) {
+  struct argument *argument = &step->arguments[k];
+  struct parameter *parameter = parameter_of(step, k);
+  struct type *type = &library.types[parameter->type];
+  int limit = parameter->partner >= 0 && parameter_of(step, parameter->partner)->bits < 32
+                  ? (1 << (parameter_of(step, parameter->partner)->bits - 1)) - 1
+                  : MAX_CAPACITY / type->size;
+  if (parameter->by_value) {
+    argument->value = 0;
+  }
+  if (parameter->was_cell) {
+    argument->value = MAX(argument->value, MIN_ARRAY_ELEMENTS);
+  }
+  if (parameter->elements) {
+    limit = parameter->elements;
+    argument->value = limit;
+  }
+  argument->size = MIN(argument->size / type->size, limit) * type->size;
+  argument->value = MIN(MAX(argument->value, 0), limit);
+  int given = argument->size / type->size;
+  if (argument->value <= given && !parameter->elements) {
+    argument->value = 0;
+  }
+  farkas_lengths[k] = MAX(given, argument->value);
+  int size = (farkas_lengths[k] + (type->is_text && argument->value == 0)) * type->size;
+  /* A string literal has no alignment. */
+  int skew = layout.descends && type->size == 1 && parameter->constant;
+  byte *data = allocate(size + skew, MALLOC_ALIGNMENT, 1) + skew;
+  memset(mempcpy(data, argument->bytes, argument->size), 0, size - argument->size);
+  if (!parameter->constant) {
+    call.passed[k] = add_object(step, k, data, size, 1);
+  }
+  return data;
+}
+
+static FILE *make_stream(struct step *step, int k) {
+  struct argument *argument = &step->arguments[k];
+  int writes = argument->size == 0;
+  argument->value = writes;
+  int size = writes ? STREAM_BYTES : argument->size;
+  byte *data =
+      memcpy(memset(allocate(size, MALLOC_ALIGNMENT, 1), 0, size), argument->bytes, argument->size);
+  call.passed[k] = add_object(step, k, data, size, 1);
+  FILE *stream = fmemopen(data, size, writes ? "w" : "r");
+  call.passed[k]->stream = stream;
+  setbuf(stream, 0);
+  return stream;
+}
+
+/* The variable that holds an earlier result is one element, so it moves between red zones. */
+static void **guarded_variable(struct object *object) {
+  if (object->variable == &object->pointer) {
+    object->variable = (void **)allocate(sizeof(void *), MALLOC_ALIGNMENT, 1);
+    *object->variable = object->pointer;
+  }
+  return object->variable;
+}
+
+static void *make_pointer(struct step *step, int k) {
+  struct argument *argument = &step->arguments[k];
+  struct parameter *parameter = parameter_of(step, k);
+  struct object *object = call.passed[k];
+  int size = library.types[parameter->type].size;
+  farkas_lengths[k] = argument->mode != NULL_VALUE;
+  if (argument->mode == NULL_VALUE || argument->mode == ITEM) {
+    return 0;
+  }
+  if (argument->mode == IN_FILE) {
+    return make_file(step, k);
+  }
+  if (object && parameter->role == VARIABLE) {
+    return guarded_variable(object);
+  }
+  if (object && parameter->role == DATA) {
+    farkas_lengths[k] = object->of_test ? (parameter->constant ? object->used : object->size) / size
+                        : object->used > 1 ? object->used
+                                           : MAX(terminated_length(*object->variable), 0);
+  }
+  if (object) {
+    return object->type == parameter->type || !library.types[object->type].is_class
+               ? *object->variable
+               : farkas_upcast(object->type, parameter->type, *object->variable);
+  }
+  switch (parameter->role) {
+    case DATA:
+    case ANY:
+      return make_data(step, k);
+    case STREAM:
+      return make_stream(step, k);
+    case CALLBACK:
+      return farkas_callbacks[argument->value];
+    case VARIABLE:
+      call.passed[k] = add_object(step, k, 0, 0, 0);
+      call.passed[k]->variable =
+          memset(allocate(sizeof(void *), MALLOC_ALIGNMENT, 1), 0, sizeof(void *));
+      return call.passed[k]->variable;
+    default:
+      object = add_object(step, k, allocate(size, STRUCTURE_ALIGNMENT, 1), size, 1);
+      call.passed[k] = object;
+      object->state = EMPTY;
+      return memset(object->pointer, layout.paint == NO_PAINT ? USUAL_PAINT : layout.paint, size);
+  }
+}
+
+void make_arguments(struct step *step) {
+  FOR_PARAMETERS(step) {
+    struct parameter *parameter = parameter_of(step, k);
+    call.values[k].pointer =
+        parameter->role >= DATA && parameter->role != END ? make_pointer(step, k) : 0;
+  }
+  FOR_PARAMETERS(step) {
+    struct argument *argument = &step->arguments[k];
+    struct parameter *parameter = parameter_of(step, k);
+    int partner = parameter->partner;
+    if (step->times == 1 || parameter->domain != OPEN) {
+      argument->counted = 0;
+    }
+    /* A C++ library may take an item for its handle, and call a method at that number. Only a
+     * misaligned one is a fault. */
+    if (argument->mode == ITEM && language.is_cpp && argument->value % 4 == 0) {
+      argument->value++;
+    }
+    if (partner >= 0
+        && (parameter->role == LENGTH || parameter->role == END || parameter->role == CELL)) {
+      argument->value = farkas_lengths[partner];
+    }
+    if (parameter->bound_votes >= BOUND_VOTES) {
+      argument->value = MIN(MAX(argument->value, 0), farkas_lengths[parameter->bound]);
+      argument->counted = 0;
+    }
+    if (parameter->role == END) {
+      call.values[k].pointer =
+          call.values[partner].pointer + argument->value * library.types[parameter->type].size;
+    } else if (parameter->role == CELL && call.passed[k]) {
+      word initial = {argument->value};
+      float narrow = initial.real;
+      memcpy(call.values[k].pointer,
+             library.types[parameter->type].is_real && call.passed[k]->size == 4 ? (void *)&narrow
+                                                                                 : &initial,
+             call.passed[k]->size);
+    } else if (parameter->role != NOTHING && parameter->role <= LENGTH) {
+      call.values[k].number = argument->value;
+    }
+    if (observer.current && call.passed[k] && argument->mode == VALUE) {
+      observe_object(call.passed[k], 1);
+    }
+  }
+}

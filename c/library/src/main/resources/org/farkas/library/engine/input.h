@@ -1,0 +1,25 @@
+/* Reads the request of EngineProtocol.java from standard input. */
+#ifndef FARKAS_INPUT_H
+#define FARKAS_INPUT_H
+
+#include "base.h"
+#include "scenario.h"
+
+/* The search starts from what the tests and examples of the project contain. */
+struct seeds {
+  int count;
+  int *starts; /* The steps of seed i lie between starts[i] and starts[i + 1]. */
+  int step_count;
+  struct step *steps;
+  int word_count;
+  int sample_count;
+  text *words; /* These are parts of inputs. */
+  text *samples; /* These are whole inputs. */
+};
+
+extern struct seeds seeds;
+
+/* Fills the settings, the model of the library and the seeds. */
+void read_input(void);
+
+#endif

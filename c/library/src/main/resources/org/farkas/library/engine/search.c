@@ -1,0 +1,129 @@
+#include "search.h"
+
+#include "calls.h"
+#include "corpus.h"
+#include "feedback.h"
+#include "input.h"
+#include "model.h"
+#include "mutator.h"
+#include "random.h"
+#include "scenario.h"
+#include "shared.h"
+#include "switches.h"
+#include "workers.h"
+
+enum {
+  GOALS_PER_TEST = 4, /* This estimates the number of tests while the search runs. */
+  MIN_RUNS_PER_PICK = 8,
+  SEEDS_PER_OPERATION = 6,
+  STALL_GOALS = 200, /* Progress means one more goal for each this many. */
+};
+
+/* Old yields fade by this factor with each pick. */
+#define YIELD_DECAY 0.998
+
+/* A mutation without a history counts as having these gains for this work. */
+#define PRIOR_GAINS 0.2
+#define PRIOR_WORK 1e6
+
+/* Each mutation has this share in percent before its yield counts. */
+static const int shares[MUTATIONS] = {
+    [CHANGE] = 28,   [COMPARE] = 16, [INSERT] = 10, [APPEND] = 12, [DELETE] = 2, [REPLACE] = 5,
+    [DUPLICATE] = 5, [MOVE] = 1,     [REPEAT] = 3,  [CROSS] = 6,   [SPLIT] = 2,  [FAIL] = 10,
+};
+
+static struct {
+  double work;
+  double gains;
+} yields[MUTATIONS];
+
+/* Mutations that have lately found goals for little work are chosen more often. */
+static enum mutation choose_mutation(void) {
+  double weights[MUTATIONS];
+  double sum = 0;
+  int adapts = !one_in(3);
+  for (int i = 0; i < MUTATIONS; i++) {
+    weights[i] =
+        shares[i] * (adapts ? (yields[i].gains + PRIOR_GAINS) / (yields[i].work + PRIOR_WORK) : 1);
+    sum += weights[i];
+  }
+  sum *= below(1 << 20) / (double)(1 << 20);
+  for (int i = 0; i < MUTATIONS - 1; i++) {
+    sum -= weights[i];
+    if (sum <= 0) {
+      return i;
+    }
+  }
+  return MUTATIONS - 1;
+}
+
+static void change_entry(struct entry *entry) {
+  static struct scenario parent;
+  static struct scenario child;
+  trace_parent(&parent, entry);
+  for (int runs = 0; worker.unshared_work < WORK_PER_PICK || runs < MIN_RUNS_PER_PICK; runs++) {
+    enum mutation first = choose_mutation();
+    long before = worker.unshared_work;
+    copy(&child, &parent);
+    mutate(&child, first);
+    for (int more = one_in(2) || first == FAIL ? 0 : 1 << below(3); more > 0; more--) {
+      enum mutation next = one_in(2) ? first : choose_mutation();
+      if (next != FAIL) {
+        mutate(&child, next);
+      }
+    }
+    yields[first].gains += consider(&child) > 0;
+    yields[first].work += worker.unshared_work - before;
+  }
+  entry->spent += worker.unshared_work;
+  for (int i = 0; i < MUTATIONS; i++) {
+    yields[i].work *= YIELD_DECAY;
+    yields[i].gains *= YIELD_DECAY;
+  }
+}
+
+/* Each function gets a few calls, and each seed one run, between the changes of entries. */
+static void try_seeds(void) {
+  static struct scenario scenario;
+  for (int rounds = SEEDS_PER_OPERATION * library.operation_count;
+       worker.unshared_work < WORK_PER_PICK;) {
+    int next = NEXT(shared->next_seed) % (rounds + seeds.count);
+    scenario.count = 0;
+    if (next >= rounds) {
+      make_seed(&scenario, next - rounds);
+    } else if (library.operations[next % library.operation_count].purpose == CALL) {
+      add_call(&scenario, 0, next % library.operation_count, 0, 0);
+    }
+    consider(&scenario);
+  }
+}
+
+/* The search has stalled when the last part of its time has added less than one goal in 200. */
+static int has_ended(void) {
+  long now = now_millis();
+  if (shared->end && now >= shared->end) {
+    return 1;
+  }
+  if (shared->reached > shared->reached_at_gain + shared->reached_at_gain / STALL_GOALS) {
+    shared->last_gain = now;
+    shared->reached_at_gain = shared->reached;
+  }
+  return now >= shortened(settings.search_millis, shared->reached / GOALS_PER_TEST)
+         || now - shared->last_gain > settings.patience_millis + shared->last_gain / 3;
+}
+
+void search(void) {
+  for (pid_t parent = getppid(); !has_ended() && getppid() == parent;) {
+    long before = feedback.started_runs;
+    farkas_mutating = settings.compares && one_in(2);
+    if (!shared->entry_count
+        || one_in(shared->next_seed < SEEDS_PER_OPERATION * library.operation_count + seeds.count
+                      ? 2
+                      : 24)) {
+      try_seeds();
+    } else {
+      change_entry(pick_entry());
+    }
+    __sync_fetch_and_add(&shared->runs, feedback.started_runs - before);
+  }
+}

@@ -1,0 +1,47 @@
+#include "switches.h"
+
+#include "faults.h"
+#include "feedback.h"
+
+struct switches switches;
+EXPORTED int farkas_mutating;
+
+void prepare_switches(void) {
+  switches.nearness = calloc(switches.mutant_count, 1);
+  switches.reached = calloc(switches.mutant_count, sizeof *switches.reached);
+}
+
+/* The second copy asks this at each mutant. */
+EXPORTED _Bool __farkas_switch_on(int number) {
+  if (!run.active) {
+    return 0;
+  }
+  if (++run.work > feedback.work_limit) {
+    fail(UNUSABLE, 0);
+  }
+  if (number == switches.active) {
+    switches.first_step = MIN(switches.first_step, run.step);
+    return 1;
+  }
+  if (switches.active == NO_MUTANT && !switches.mutants[number].is_killed) {
+    if (!switches.nearness[number]) {
+      switches.nearness[number] = 1 << REACHED;
+      switches.reached[switches.reached_count++] = number;
+    }
+    switches.before_comparison[switches.before_count++ % COUNT(switches.before_comparison)] =
+        number;
+  }
+  return 0;
+}
+
+void note_nearness(long difference) {
+  int kind = difference == 0    ? EQUAL
+             : difference == 1  ? ONE_MORE
+             : difference == -1 ? ONE_LESS
+             : difference > 0   ? FAR_MORE
+                                : FAR_LESS;
+  for (unsigned i = 0; i < MIN(switches.before_count, MAX_BEFORE_COMPARISON); i++) {
+    switches.nearness[switches.before_comparison[i]] |= 1 << kind;
+  }
+  switches.before_count = 0;
+}
