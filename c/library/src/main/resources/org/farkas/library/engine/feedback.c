@@ -66,11 +66,12 @@ EXPORTED void __farkas_step(unsigned slot) {
     step_in_thread();
     return;
   }
-  if (feedback.in_call[slot].call != feedback.started_calls) {
-    feedback.in_call[slot].call = feedback.started_calls;
-    feedback.in_call[slot].count = 0;
+  struct slot_visits *visits = &feedback.in_call[slot];
+  if (visits->call != feedback.started_calls) {
+    visits->call = feedback.started_calls;
+    visits->count = 0;
   }
-  if (++feedback.in_call[slot].count == LOOP_VISITS) {
+  if (++visits->count == LOOP_VISITS) {
     note_detail(slot);
   }
   hit(slot);

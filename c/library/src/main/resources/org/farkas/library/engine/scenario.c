@@ -6,13 +6,6 @@ enum { RING_BYTES = 8 << 20 };
 
 static byte ring[RING_BYTES];
 
-void copy(struct scenario *to, const struct scenario *from) {
-  to->count = from->count;
-  for (int i = 0; i < from->count; i++) {
-    copy_step(&to->steps[i], &from->steps[i]);
-  }
-}
-
 void remove_step(struct scenario *scenario, int at) {
   for (scenario->count--; at < scenario->count; at++) {
     copy_step(&scenario->steps[at], &scenario->steps[at + 1]);

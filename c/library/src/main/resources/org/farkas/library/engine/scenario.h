@@ -55,8 +55,6 @@ struct entry {
 /* Loops over the parameters of a step, with the index k. */
 #define FOR_PARAMETERS(step) for (int k = 0; k < operation_of(step)->count; k++)
 
-void copy(struct scenario *to, const struct scenario *from);
-
 void remove_step(struct scenario *scenario, int at);
 
 /* Gives the step an id of its own. Returns 0 if the scenario is full. */
@@ -121,6 +119,13 @@ static inline int has_bytes(const struct step *step, int k) {
 /* Returns an argument that takes the object which a step has made. */
 static inline struct argument made_by(int id, int part) {
   return (struct argument){.mode = MADE, .from = id, .part = part};
+}
+
+static inline void copy(struct scenario *to, const struct scenario *from) {
+  to->count = from->count;
+  for (int i = 0; i < from->count; i++) {
+    copy_step(&to->steps[i], &from->steps[i]);
+  }
 }
 
 #endif

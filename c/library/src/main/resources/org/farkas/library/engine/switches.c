@@ -33,15 +33,3 @@ EXPORTED _Bool __farkas_switch_on(int number) {
   }
   return 0;
 }
-
-void note_nearness(long difference) {
-  int kind = difference == 0    ? EQUAL
-             : difference == 1  ? ONE_MORE
-             : difference == -1 ? ONE_LESS
-             : difference > 0   ? FAR_MORE
-                                : FAR_LESS;
-  for (unsigned i = 0; i < MIN(switches.before_count, MAX_BEFORE_COMPARISON); i++) {
-    switches.nearness[switches.before_comparison[i]] |= 1 << kind;
-  }
-  switches.before_count = 0;
-}

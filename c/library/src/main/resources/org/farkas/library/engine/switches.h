@@ -42,6 +42,16 @@ extern int farkas_mutating;
 void prepare_switches(void);
 
 /* Gives the difference of two operands to the mutants that came just before their comparison. */
-void note_nearness(long difference);
+static inline void note_nearness(long difference) {
+  int kind = difference == 0    ? EQUAL
+             : difference == 1  ? ONE_MORE
+             : difference == -1 ? ONE_LESS
+             : difference > 0   ? FAR_MORE
+                                : FAR_LESS;
+  for (unsigned i = 0; i < MIN(switches.before_count, MAX_BEFORE_COMPARISON); i++) {
+    switches.nearness[switches.before_comparison[i]] |= 1 << kind;
+  }
+  switches.before_count = 0;
+}
 
 #endif
