@@ -23,14 +23,25 @@ public record StoredLibrary(String unit, SuiteRecord record, Header header) {
    * The first line of its record. Unlike that of a module, it has no member {@code build}.
    *
    * @param sources named from the project's root
-   * @param stubs by function of the system, the one that replaces it in the suite
-   * @param tolerated the faults that its last search could pass
    */
-  public record Header(
-      List<String> sources,
-      SuiteBuild librarySuite,
-      Map<String, String> stubs,
-      List<String> tolerated) {}
+  public record Header(List<String> sources, SuiteBuild librarySuite) {}
+
+  /**
+   * What its tests rely on, and what has limited its last search.
+   *
+   * @param stubs by function of the system, the one that replaces it in the suite
+   * @param tolerated the faults that the search could pass
+   * @param blockers the files with faults that have kept it from targets, with their hashes
+   */
+  public record Terms(Map<String, String> stubs, List<String> tolerated, Map<String, String> blockers) {}
+
+  /** The member of the header that has the terms. */
+  public static final String TERMS = "terms";
+
+  public Terms terms() {
+    return RecordJson.read(record.header().path(TERMS), Terms.class)
+        .orElseThrow(() -> RecordFile.damaged(RecordFile.path(unit) + ":1"));
+  }
 
   public static List<StoredLibrary> in(Path out) {
     return ProjectFiles.entries(out.resolve(RecordFile.FOLDER)).stream()

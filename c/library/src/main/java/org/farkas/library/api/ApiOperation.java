@@ -33,7 +33,7 @@ public record ApiOperation(
   /** The last parameter of a program: the file that is its standard input. */
   public static final String INPUT = "input";
 
-  /** The order is that of {@code model.h}. */
+  /** {@code model.h} has the same names. */
   public enum Purpose {
     /** A function of the library. */
     CALL,

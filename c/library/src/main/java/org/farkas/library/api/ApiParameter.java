@@ -28,7 +28,7 @@ public record ApiParameter(
     Optional<StructMember> member,
     Optional<CppInterface.Value> cpp) {
 
-  /** What a test passes. The order is that of {@code model.h}. */
+  /** What a test passes. {@code model.h} has the same names. */
   public enum Role {
     /** Only NULL; of a result, that it is ignored. */
     NOTHING,
@@ -96,11 +96,6 @@ public record ApiParameter(
 
   boolean isEmbeddedArray() {
     return member.filter(StructMember::isArray).isPresent();
-  }
-
-  /** Whether its name says that it is a file descriptor. The search finds the others. */
-  public boolean isDescriptor() {
-    return role == Role.NUMBER && name.matches("(.*[_.]|sock)?fd|fildes|sock(et)?");
   }
 
   public boolean mayBeNull() {

@@ -1,5 +1,10 @@
 package org.farkas.library.engine;
 
+import java.util.stream.Stream;
+import java.util.OptionalInt;
+import org.farkas.library.text.SampleData;
+import java.util.Optional;
+import org.farkas.library.api.StructMember;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,8 +39,11 @@ final class EngineInput {
   private final LibraryApi api;
   private final Map<String, Integer> indexes = new HashMap<>();
 
-  private EngineInput(LibraryApi api) {
+  private final List<String> samplePaths;
+
+  private EngineInput(LibraryApi api, List<LibrarySearch.Sample> samples) {
     this.api = api;
+    this.samplePaths = samples.stream().map(LibrarySearch.Sample::path).toList();
     IntStream.range(0, api.operations().size())
         .forEach(
             i ->
@@ -44,7 +52,8 @@ final class EngineInput {
   }
 
   static EngineProtocol.Request of(LibraryApi api, LibrarySearch.Request request) {
-    EngineInput input = new EngineInput(api);
+    LibrarySearch.Surroundings surroundings = request.surroundings();
+    EngineInput input = new EngineInput(api, surroundings.samples());
     LibrarySearch.Limits limits = request.limits();
     return new EngineProtocol.Request(
         new EngineProtocol.Settings(
@@ -57,27 +66,41 @@ final class EngineInput {
             limits.strengthenMillis(),
             limits.allowance().millis(),
             limits.allowance().millisPerTest(),
+            limits.byYield().leastMillis(),
+            limits.byYield().rivalMillis(),
+            surroundings.hasFolder(),
             request.compares()),
         request.slots(),
         request.wanted().stream().boxed().toList(),
         request.mutants().length(),
         request.mutants().stream().boxed().toList(),
         api.types().stream().map(input::type).toList(),
-        api.operations().stream().map(it -> operation(it, request)).toList(),
-        request.words().stream().map(EngineInput::hexadecimal).toList(),
-        request.samples().stream().map(EngineInput::hexadecimal).toList(),
+        api.operations().stream().map(it -> input.operation(it, request)).toList(),
+        request.words().stream().map(EngineProtocol::hexadecimal).toList(),
+        request.samples().stream().map(EngineProtocol::hexadecimal).toList(),
+        surroundings.samples().stream().map(it -> EngineProtocol.hexadecimal(it.bytes())).toList(),
+        Stream.concat(
+                Stream.of(PassableFault.values()).filter(PassableFault::isDefinedByC2y).map(it -> new FaultSite(it, "", 0)),
+                surroundings.tolerated().stream())
+            .map(it -> new EngineProtocol.Site(it.fault(), EngineProtocol.hexadecimal(LibraryTest.asBytes(it.file())), it.line()))
+            .toList(),
         request.seeds().stream().map(input::seed).filter(it -> !it.steps().isEmpty()).toList());
   }
 
-  private static EngineProtocol.Operation operation(
+  private EngineProtocol.Operation operation(
       ApiOperation it, LibrarySearch.Request request) {
     return new EngineProtocol.Operation(
         it.purpose(),
         it.isTested() && request.needsTest().test(it.name()),
         it.setsUp(),
+        it.isVariadic(),
         topics(it.name()),
-        it.parameters().stream().map(each -> parameter(each, isNeverNull(each))).toList(),
-        parameter(it.result(), it.result().role() == Role.OBJECT && it.result().isByValue()));
+        it.parameters().stream().map(each -> parameter(each, isNeverNull(each) || isReceiver(it, each))).toList(),
+        parameter(it.result(), it.purpose() == ApiOperation.Purpose.ARRAY || (it.result().role() == Role.OBJECT && it.result().isByValue())));
+  }
+
+  private static boolean isReceiver(ApiOperation operation, ApiParameter parameter) {
+    return operation.purpose() == ApiOperation.Purpose.ASSIGN && parameter.member().isEmpty();
   }
 
   private static boolean isNeverNull(ApiParameter it) {
@@ -94,10 +117,6 @@ final class EngineInput {
         .reduce(0, (one, other) -> one | other);
   }
 
-  private static String hexadecimal(String text) {
-    return HexFormat.of().formatHex(text.getBytes(StandardCharsets.ISO_8859_1));
-  }
-
   private EngineProtocol.Type type(PoolType type) {
     return new EngineProtocol.Type(
         api.sizeOf(type),
@@ -108,6 +127,7 @@ final class EngineInput {
         type.cpp().isPresent(),
         type.isShown(),
         type.cpp().filter(CppInterface.Type::polymorphic).isPresent(),
+        type.type() instanceof CType.Pointer,
         type.fields().stream().map(EngineInput::field).toList(),
         List.copyOf(api.basesOf(type)));
   }
@@ -129,14 +149,14 @@ final class EngineInput {
         ApiParameter.integer(number).filter(CType.Int::signed).isPresent());
   }
 
-  private static EngineProtocol.Parameter parameter(ApiParameter it, boolean byValue) {
+  private EngineProtocol.Parameter parameter(ApiParameter it, boolean byValue) {
     boolean holdsPointers = it.role() == Role.OBJECT && it.pointee() instanceof CType.Pointer;
     boolean isObject = it.role() == Role.OBJECT || it.role() == Role.VARIABLE;
     return new EngineProtocol.Parameter(
         it.role(),
         it.type(),
         it.partner(),
-        it.integer().map(CType.Int::widthBits).orElse(Long.SIZE),
+        bits(it),
         it.integer().filter(CType.Int::signed).isPresent(),
         it.isConstant(),
         byValue,
@@ -144,20 +164,37 @@ final class EngineInput {
         it.passes(CppInterface.Passing.MOVE),
         holdsPointers ? 1 : isObject ? 0 : it.elements(),
         it.domain(),
-        it.choices().stream().map(choice -> choice.value()).toList());
+        it.choices().stream().map(choice -> choice.value()).toList(),
+        api.listTypeOf(it),
+        it.member()
+            .map(each -> new EngineProtocol.Member(each.field().offsetBits(), each.widthBits(), each.union(), each.alternative()))
+            .orElse(new EngineProtocol.Member(0, 0, 0, 0)));
   }
 
-  private List<Scenario.Operation> known(Scenario seed) {
-    return seed.operations().stream()
-        .filter(it -> indexes.containsKey(it.name() + it.overload()))
-        .toList();
+  private static int bits(ApiParameter parameter) {
+    return parameter.member().map(StructMember::field).filter(CType.Field::bitField).map(CType.Field::bitWidth)
+        .or(() -> parameter.integer().map(CType.Int::widthBits)).orElse(Long.SIZE);
+  }
+
+  /** An example does not say which form of a variadic function it calls. */
+  private OptionalInt indexOf(Scenario.Operation step) {
+    Integer exact = indexes.get(step.name() + step.overload());
+    return exact != null
+        ? OptionalInt.of(exact)
+        : IntStream.range(0, api.operations().size())
+            .filter(i -> api.operations().get(i).isVariadic() && api.operations().get(i).name().equals(step.name()))
+            .filter(i -> api.operations().get(i).parameters().size() >= step.arguments().size())
+            .findFirst();
   }
 
   private EngineProtocol.Seed seed(Scenario seed) {
     Map<String, Place> made = new HashMap<>();
     List<EngineProtocol.Step> steps = new ArrayList<>();
-    for (Scenario.Operation step : known(seed)) {
-      int index = indexes.getOrDefault(step.name() + step.overload(), 0);
+    for (Scenario.Operation step : seed.operations()) {
+      int index = indexOf(step).orElse(EngineProtocol.ABSENT);
+      if (index == EngineProtocol.ABSENT) {
+        continue;
+      }
       List<ApiParameter> parameters = api.operations().get(index).parameters();
       int id = steps.size();
       List<Argument> arguments = new ArrayList<>();
@@ -166,6 +203,14 @@ final class EngineInput {
             step.arguments()
                 .getOrDefault(
                     parameters.get(k).name(), step.arguments().get(String.valueOf(k + 1)));
+        // A structure leaves out its zeros.
+        if (value == null && api.operations().get(index).isStructure()) {
+          arguments.add(plain(parameters.get(k).mayBeNull() ? Mode.NULL_VALUE : Mode.VALUE, 0, ""));
+          continue;
+        } else if (value instanceof ScenarioValue.Null && api.operations().get(index).purpose() == ApiOperation.Purpose.ARRAY) {
+          arguments.add(plain(Mode.NULL_VALUE, 0, ""));
+          continue;
+        }
         String name =
             value instanceof ScenarioValue.Address it
                 ? it.name()
@@ -174,7 +219,7 @@ final class EngineInput {
         ScenarioValue given = name.isEmpty() ? value : seed.objects().get(name);
         arguments.add(
             maker != null
-                ? new Argument(Mode.MADE, false, false, maker, 0, "")
+                ? new Argument(Mode.MADE, false, maker, 0, "")
                 : argument(parameters.get(k), given, Mode.VALUE, false));
       }
       made.put(step.result().orElse(""), Place.result(id));
@@ -190,7 +235,14 @@ final class EngineInput {
     return switch (value) {
       case ScenarioValue.Composed it
           when it.form().equals(LibraryTest.FILE) && it.parts().size() == 1 && role == Role.DATA ->
-          plain(Mode.IN_FILE, 0, LibraryTest.contents(it.parts().firstEntry().getValue()));
+          data(Mode.IN_FILE, it.parts().firstEntry().getValue());
+      case ScenarioValue.Composed it when SampleData.of(it).isPresent() -> data(Mode.VALUE, it);
+      case ScenarioValue.Composed it
+          when it.form().equals(LibraryTest.DESCRIPTOR) && role == Role.NUMBER
+              && it.parts().get(0L) instanceof ScenarioValue.Composed file && file.parts().size() == 1 ->
+          data(Mode.IN_FILE, file.parts().firstEntry().getValue());
+      case ScenarioValue.Composed it when it.form().equals(LibraryTest.WRITABLE) ->
+          argument(parameter, it.parts().get(0L), mode, counted);
       case ScenarioValue.Composed it
           when it.parts().size() == 1
               && (role == Role.ANY || it.form().equals(LibraryTest.COUNTED)) ->
@@ -201,7 +253,7 @@ final class EngineInput {
               it.form().equals(LibraryTest.COUNTED));
       case ScenarioValue.Scalar it when mode == Mode.ITEM || parameter.integer().isPresent() ->
           new Argument(
-              mode, counted, false, Place.NOWHERE, fitted(api.valueOf(it.text()), parameter), "");
+              mode, counted, Place.NOWHERE, fitted(api.valueOf(it.text()), parameter), "");
       case ScenarioValue.Scalar it
           when role == Role.REAL && it.text().matches("-?\\d+(\\.\\d+(E-?\\d+)?)?") ->
           plain(Mode.VALUE, Double.doubleToLongBits(Double.parseDouble(it.text())), "");
@@ -239,6 +291,19 @@ final class EngineInput {
   }
 
   private static Argument plain(Mode mode, long value, String data) {
-    return new Argument(mode, false, false, Place.NOWHERE, value, hexadecimal(data));
+    return new Argument(mode, false, Place.NOWHERE, value, EngineProtocol.hexadecimal(data));
+  }
+
+  /** The project may no longer have the sample. */
+  private Argument data(Mode mode, ScenarioValue contents) {
+    Optional<SampleData> sample = SampleData.of(contents);
+    if (sample.isEmpty()) {
+      return plain(mode, 0, LibraryTest.contents(contents));
+    }
+    return new Argument(mode, false, false, Place.NOWHERE, 0, "", false, samplePaths.indexOf(sample.get().path()),
+        sample.get().edits().stream()
+            .filter(_ -> samplePaths.contains(sample.get().path()))
+            .map(it -> new EngineProtocol.Edit(it.at(), it.removed(), EngineProtocol.hexadecimal(it.added())))
+            .toList());
   }
 }

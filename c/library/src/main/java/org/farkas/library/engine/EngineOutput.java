@@ -1,5 +1,6 @@
 package org.farkas.library.engine;
 
+import org.farkas.library.text.SampleData;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,8 +52,11 @@ final class EngineOutput {
   /** The steps that end with an exception. */
   private final Set<Integer> thrown = new HashSet<>();
 
-  private EngineOutput(LibraryApi api, List<Step> steps, List<Check> checks) {
+  private final List<LibrarySearch.Sample> samples;
+
+  private EngineOutput(LibraryApi api, LibrarySearch.Surroundings surroundings, List<Step> steps, List<Check> checks) {
     this.api = api;
+    this.samples = surroundings.samples();
     steps.stream()
         .flatMap(it -> it.arguments().stream())
         .filter(it -> it.mode() == Mode.MADE)
@@ -73,19 +77,30 @@ final class EngineOutput {
     }
   }
 
-  static LibraryTest test(LibraryApi api, EngineProtocol.Test test) {
-    EngineOutput reader = new EngineOutput(api, test.steps(), test.checks());
+  static LibraryTest test(LibraryApi api, LibrarySearch.Surroundings surroundings, EngineProtocol.Test test) {
+    EngineOutput reader = new EngineOutput(api, surroundings, test.steps(), test.checks());
     return new LibraryTest(
         reader.scenario(test.steps()),
         test.checks().stream().filter(reader::canFail).map(reader::check).toList(),
         test.key(),
         test.succeeds(),
         test.keepsBlocks(),
-        test.keepsState());
+        test.keepsState(),
+        test.usesFolder(),
+        // A line number would soon be out of date.
+        test.passed().stream()
+            .map(it -> site(it, surroundings))
+            .map(it -> new FaultSite(it.fault(), it.file(), 0).text())
+            .distinct()
+            .toList());
   }
 
-  static Scenario scenario(LibraryApi api, EngineProtocol.Fault fault) {
-    return new EngineOutput(api, fault.steps(), List.of()).scenario(fault.steps());
+  static FaultSite site(EngineProtocol.Site site, LibrarySearch.Surroundings surroundings) {
+    return new FaultSite(site.fault(), EngineProtocol.text(site.file()), site.line()).within(surroundings.root());
+  }
+
+  static Scenario scenario(LibraryApi api, LibrarySearch.Surroundings surroundings, List<Step> steps) {
+    return new EngineOutput(api, surroundings, steps, List.of()).scenario(steps);
   }
 
   private Scenario scenario(List<Step> steps) {
@@ -113,7 +128,7 @@ final class EngineOutput {
     }
     Place result = Place.result(id);
     ApiParameter made = operation.result();
-    boolean constructs = operation.isStructure() || made.passes(CppInterface.Passing.CONSTRUCTION);
+    boolean constructs = operation.form() == Scenario.Form.CONSTRUCT;
     // An object of a class must live until the end of the test.
     boolean isKept =
         !thrown.contains(id)
@@ -122,7 +137,7 @@ final class EngineOutput {
                     && made.isByValue()
                     && !api.types().get(made.type()).isShown()));
     return new Scenario.Operation(
-        constructs ? Scenario.Form.CONSTRUCT : Scenario.Form.CALL,
+        operation.form(),
         operation.name(),
         arguments,
         used.contains(result) || isKept
@@ -142,8 +157,9 @@ final class EngineOutput {
       case ITEM ->
           composed(LibraryTest.ITEM, counted.apply(new ScenarioValue.Scalar(Long.toString(value))));
       case IN_FILE -> {
-        ScenarioValue bytes = new ScenarioValue.Bytes(argument.bytes(), 0);
-        yield composed(LibraryTest.FILE, new ScenarioValue.Text(LibraryTest.contents(bytes), 0));
+        ScenarioValue file =
+            composed(LibraryTest.FILE, sample(argument).orElse(new ScenarioValue.Text(EngineProtocol.bytes(argument.bytes()), 0)));
+        yield parameter.role() == Role.NUMBER ? composed(LibraryTest.DESCRIPTOR, file) : file;
       }
       case MADE -> {
         String name = names.getOrDefault(argument.source(), "");
@@ -164,6 +180,12 @@ final class EngineOutput {
             case OBJECT, VARIABLE ->
                 object(place, parameter, new ScenarioValue.Members(new LinkedHashMap<>()));
             case DATA, ANY, STREAM -> {
+              Optional<ScenarioValue> sample = sample(argument);
+              if (sample.isPresent()) {
+                yield object(place, parameter, sample.get());
+              } else if (argument.writable() && parameter.pointee().isChar()) {
+                yield composed(LibraryTest.WRITABLE, new ScenarioValue.Text(EngineProtocol.bytes(argument.bytes()), 0));
+              }
               long width = api.sizeOf(api.types().get(parameter.type()));
               String hexadecimal = argument.bytes();
               ScenarioValue bytes =
@@ -179,6 +201,19 @@ final class EngineOutput {
             }
           };
     };
+  }
+
+  private Optional<ScenarioValue> sample(Argument argument) {
+    return Optional.of(argument.sample())
+        .filter(it -> it != EngineProtocol.ABSENT)
+        .map(
+            it ->
+                new SampleData(
+                        samples.get(it).path(),
+                        argument.edits().stream()
+                            .map(each -> new SampleData.Edit(each.at(), each.removed(), EngineProtocol.bytes(each.added())))
+                            .toList())
+                    .value());
   }
 
   private static ScenarioValue composed(String form, ScenarioValue part) {
@@ -209,7 +244,9 @@ final class EngineOutput {
   private String name(Place place, ApiParameter parameter) {
     PoolType type = api.types().get(parameter.type());
     String stem = parameter.name().replaceFirst(".*\\.", "");
-    if (!stem.matches("[A-Za-z]\\w*")
+    if (type.type() instanceof CType.Pointer && place.part() == Part.RETURNED) {
+      stem = "list";
+    } else if (!stem.matches("[A-Za-z]\\w*")
         || (!type.isData() && (parameter.role() == Role.VARIABLE || stem.length() < 3))) {
       stem =
           type.isData()
@@ -282,9 +319,8 @@ final class EngineOutput {
           case REAL -> Double.toString(Double.longBitsToDouble(value));
           case SAME -> names.getOrDefault(check.same(), "");
           case ITEM -> Long.toString(value);
-          case CHECKSUM, DEVICE -> "0x%08x".formatted(value);
-          case NULL, NOT_NULL, TEXT, BYTES, CALLS, THROWS, PRINTS, IGNORED ->
-              LibraryTest.contents(new ScenarioValue.Bytes(check.bytes(), 0));
+          case CHECKSUM, DEVICE, LONG_FILE -> "0x%08x".formatted(value);
+          case NULL, NOT_NULL, TEXT, BYTES, CALLS, THROWS, PRINTS, FILE, IGNORED -> EngineProtocol.bytes(check.bytes());
         };
     if (check.kind() == LibraryTest.Kind.THROWS) {
       String type = value < 0 ? "" : api.cpp().orElseThrow().exceptions().get((int) value - 1);
@@ -301,7 +337,7 @@ final class EngineOutput {
     return new LibraryTest.Expectation(
         check.after(),
         names.getOrDefault(check.subject(), ""),
-        member.map(CType.Field::name).orElse(""),
+        member.map(CType.Field::name).orElse(EngineProtocol.bytes(check.file())),
         check.kind(),
         expected,
         check.size());

@@ -1,5 +1,7 @@
 package org.farkas.library.engine;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
@@ -18,11 +20,25 @@ final class EngineProtocol {
 
   private EngineProtocol() {}
 
+  /** Encodes a text with one byte in each char. */
+  static String hexadecimal(String text) {
+    return HexFormat.of().formatHex(text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  static String bytes(String hexadecimal) {
+    return new String(HexFormat.of().parseHex(hexadecimal), StandardCharsets.ISO_8859_1);
+  }
+
+  static String text(String hexadecimal) {
+    return new String(HexFormat.of().parseHex(hexadecimal), StandardCharsets.UTF_8);
+  }
+
   /**
    * All that the search is told.
    *
    * @param words the bytes of parts of inputs
    * @param samples the bytes of whole inputs
+   * @param files the bytes of longer ones, which tests read from the project
    */
   record Request(
       Settings settings,
@@ -34,7 +50,12 @@ final class EngineProtocol {
       List<Operation> operations,
       List<String> words,
       List<String> samples,
+      List<String> files,
+      List<Site> tolerated,
       List<Seed> seeds) {}
+
+  /** A {@link FaultSite}, with the bytes of its path. */
+  record Site(PassableFault fault, String file, int line) {}
 
   /**
    * The values of {@link LibrarySearch.Limits} and {@link LibrarySearch.Allowance}.
@@ -52,6 +73,9 @@ final class EngineProtocol {
       long strengthenMillis,
       long deadlineMillis,
       long millisPerTest,
+      long leastMillis,
+      long rivalMillis,
+      boolean hasFolder,
       boolean compares) {}
 
   /** A type of the pool of objects. */
@@ -64,6 +88,7 @@ final class EngineProtocol {
       boolean cppClass,
       boolean shown,
       boolean polymorphic,
+      boolean list,
       List<Field> fields,
       List<Integer> bases) {}
 
@@ -80,6 +105,7 @@ final class EngineProtocol {
       ApiOperation.Purpose purpose,
       boolean wanted,
       boolean setsUp,
+      boolean variadic,
       long topics,
       List<Parameter> parameters,
       Parameter result) {}
@@ -90,6 +116,7 @@ final class EngineProtocol {
    * @param partner the index of the buffer or length that belongs to it, or {@link #ABSENT}
    * @param byValue whether it is never NULL
    * @param elements the fixed length of a buffer; for an object, 1 if it is an array of pointers
+   * @param listType the type of the arrays that it can take, or {@link #ABSENT}
    */
   record Parameter(
       ApiParameter.Role role,
@@ -103,7 +130,12 @@ final class EngineProtocol {
       boolean moves,
       long elements,
       ApiParameter.Domain domain,
-      List<Long> choices) {}
+      List<Long> choices,
+      int listType,
+      Member member) {}
+
+  /** Where the value of a parameter goes in a structure. All is zero for other parameters. */
+  record Member(long offsetBits, long bits, int union, int alternative) {}
 
   /** Calls that the search starts from. The id of each step is its index. */
   record Seed(List<Step> steps) {}
@@ -120,7 +152,7 @@ final class EngineProtocol {
     MADE,
     /** As the opaque pointer whose number is the value. */
     ITEM,
-    /** As the path of a file that holds its bytes. */
+    /** As the path or the descriptor of a file that holds its bytes. */
     IN_FILE,
     /** Not at all, so the search chooses it. */
     UNSET
@@ -133,9 +165,19 @@ final class EngineProtocol {
    * @param array whether the search has found that a pointer to one number needs an array
    * @param source where the object of a {@link Mode#MADE} argument comes from
    * @param value a number, the bits of a double, or the least number of elements of data
+   * @param writable whether the library changes such a string
+   * @param sample the index of the file that has its data, or {@link #ABSENT}
    */
   record Argument(
-      Mode mode, boolean counted, boolean array, Place source, long value, String bytes) {}
+      Mode mode, boolean counted, boolean array, Place source, long value, String bytes,
+      boolean writable, int sample, List<Edit> edits) {
+    Argument(Mode mode, boolean counted, Place source, long value, String bytes) {
+      this(mode, counted, false, source, value, bytes, false, ABSENT, List.of());
+    }
+  }
+
+  /** It replaces some bytes of a sample. */
+  record Edit(long at, long removed, String added) {}
 
   /** What of a step is meant. */
   enum Part {
@@ -169,6 +211,7 @@ final class EngineProtocol {
    * @param field the index of a member of the subject, or {@link #ABSENT}
    * @param element an index in the array that the subject or its member is, or {@link #ABSENT}
    * @param value a number, the bits of a double, a checksum, or the number of an exception
+   * @param file the bytes of the name of a checked file
    * @param same the object that a check of the kind {@code SAME} expects
    * @param stream the stream that a check of the kind {@code PRINTS} reads
    * @param cut whether the bytes are only the start of the printed text
@@ -182,6 +225,7 @@ final class EngineProtocol {
       long value,
       int size,
       String bytes,
+      String file,
       Place same,
       String stream,
       boolean cut) {}
@@ -191,6 +235,7 @@ final class EngineProtocol {
    *
    * @param order its position in the suite
    * @param key the index of the step that it is about
+   * @param successes the operations that it calls without an error
    */
   record Test(
       List<Step> steps,
@@ -199,10 +244,22 @@ final class EngineProtocol {
       boolean succeeds,
       boolean keepsBlocks,
       boolean keepsState,
+      boolean usesFolder,
+      List<Integer> successes,
+      List<Site> passed,
       List<Check> checks) {}
 
   /** The message "fault": the last of these calls has undefined behaviour. */
   record Fault(List<Step> steps) {}
+
+  /**
+   * The message "loss". {@link LibrarySearch.Loss} explains it.
+   *
+   * @param code the address of a fault, or zero
+   * @param passed has one element if the cause is a passed fault
+   */
+  record Loss(LossCause cause, String detail, long runs, long code, List<Step> steps, List<Site> passed,
+      List<Integer> slots, List<Integer> operations) {}
 
   /** The message "dropped": the suite can do without a test that was printed before. */
   record Dropped(int order) {}
@@ -211,6 +268,7 @@ final class EngineProtocol {
   record Summary(
       String statistics,
       int unpolished,
+      boolean unfinished,
       List<Integer> killed,
       List<Integer> survivors,
       List<Integer> madeTypes,

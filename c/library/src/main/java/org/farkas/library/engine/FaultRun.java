@@ -1,5 +1,8 @@
 package org.farkas.library.engine;
 
+import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,14 +24,13 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param afterCallback whether a callback or stub has returned a number before it
  * @param frames the places of the library, the innermost first
+ * @param passed present if the run has gone on after it
  */
 @NullMarked
-public record FaultRun(UndefinedKind kind, boolean afterCallback, List<SourceSpan> frames) {
+public record FaultRun(UndefinedKind kind, boolean afterCallback, List<SourceSpan> frames, Optional<PassedFault> passed) {
   private static final long TIMEOUT_MILLIS = 120_000;
-  private static final Pattern LINE =
-      Pattern.compile(
-          "(?m)^finding \\d+ - (\\w+)$(?:\\R(?!finding |@fault ).*)*+\\R@fault (\\w+) ([01])"
-              + " (.+)$");
+  private static final Pattern START = Pattern.compile("finding \\d+ - (\\w+)");
+  private static final Pattern FAULT = Pattern.compile("@fault (\\w+) ([01]) (.+)");
 
   /** By their names in {@code faults.h}. */
   private static final Map<String, UndefinedKind> KINDS =
@@ -48,40 +50,37 @@ public record FaultRun(UndefinedKind kind, boolean afterCallback, List<SourceSpa
           "INVALID_FREE",
           UndefinedKind.INVALID_FREE);
 
-  /** Runs a program that shows findings. Returns the faults by the names of its functions. */
-  public static SequencedMap<String, FaultRun> of(Path program) throws IOException {
-    Path log = program.resolveSibling("log");
-    SequencedMap<String, FaultRun> all = new LinkedHashMap<>();
-    for (MatchResult each :
-        LINE.matcher(ToolRun.run(List.of(program.toString()), log, TIMEOUT_MILLIS).output())
-            .results()
-            .toList()) {
-      UndefinedKind kind = KINDS.get(each.group(2));
-      if (kind != null) {
-        List<String> command =
-            new ArrayList<>(
-                List.of(
-                    ClangTools.unpacked().symbolizer().toString(),
-                    "--no-debuginfod",
-                    "--output-style=JSON",
-                    "--obj=" + program));
-        command.addAll(List.of(each.group(4).split(" ", -1)));
-        all.put(
-            each.group(1),
-            new FaultRun(
-                kind,
-                each.group(3).equals("1"),
-                RecordJson.tree(ToolRun.run(command, log, TIMEOUT_MILLIS).output())
-                    .valueStream()
-                    .flatMap(it -> it.path("Symbol").valueStream())
-                    .filter(it -> it.path("Line").asInt() > 0)
-                    .map(
-                        it ->
-                            new SourceSpan(
-                                it.path("FileName").asText(), it.path("Line").asInt(), 0))
-                    .toList()));
+  /**
+   * Runs a program that shows findings. Returns, by the names of its functions, the fault that has
+   * ended each, or else those that it has passed.
+   */
+  public static SequencedMap<String, List<FaultRun>> of(Path program) throws IOException {
+    ToolRun run = ToolRun.run(List.of(program.toString()), program.resolveSibling("log"), TIMEOUT_MILLIS);
+    SequencedMap<String, List<FaultRun>> all = new LinkedHashMap<>();
+    List<FaultRun> current = new ArrayList<>();
+    for (String line : run.output().lines().toList()) {
+      Matcher start = START.matcher(line);
+      Matcher fault = FAULT.matcher(line);
+      if (start.matches()) {
+        current = new ArrayList<>();
+        all.put(start.group(1), current);
+      } else if (fault.matches()) {
+        current.clear();
+        UndefinedKind kind = KINDS.get(fault.group(1));
+        if (kind != null) {
+          List<Long> frames = Stream.of(fault.group(3).split(" ", -1)).map(it -> Long.parseUnsignedLong(it.substring("0x".length()), 16)).toList();
+          current.add(new FaultRun(kind, fault.group(2).equals("1"),
+              CodePlaces.of(program, frames).stream().flatMap(List::stream).toList(), Optional.empty()));
+        }
+      } else {
+        PassedFault.of(line).map(FaultRun::of).ifPresent(current::add);
       }
     }
     return all;
+  }
+
+  private static FaultRun of(PassedFault passed) {
+    FaultSite site = passed.site();
+    return new FaultRun(site.fault().kind(), false, List.of(new SourceSpan(site.file(), site.line(), 0)), Optional.of(passed));
   }
 }

@@ -69,8 +69,12 @@ public record LibraryObject(
       List.of(
           "-gdwarf-4",
           "-gline-tables-only",
-          "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
-          OtherFile.RENAMES_MAIN);
+          "-fsanitize-coverage=func,inline-bool-flag,trace-cmp");
+
+  /** A C library goes on after the {@linkplain PassableFault faults} that these checks find. */
+  private static final String PASSABLE =
+      "alignment,signed-integer-overflow,shift,nonnull-attribute,pointer-overflow,"
+          + "float-cast-overflow,function,bool";
 
   /** The headers of the iterators of maps, lists, deques, hash tables and vectors. */
   private static final List<String> ITERATORS =
@@ -107,8 +111,7 @@ public record LibraryObject(
           "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
           "-g0",
           "-fdata-sections",
-          "-ferror-limit=0",
-          OtherFile.RENAMES_MAIN);
+          "-ferror-limit=0");
 
   /**
    * With this comparison, clang 20 lets a program add zero to NULL. Earlier versions report that.
@@ -177,8 +180,16 @@ public record LibraryObject(
       Path list = scratch.resolve(each.getKey().replaceAll("\\W", ""));
       flags.add(each.getKey() + Files.writeString(list, each.getValue()));
     }
-    flags.addAll(List.of("-fdata-sections", "-ferror-limit=0", "-x", "c++"));
+    flags.addAll(List.of(OtherFile.RENAMES_MAIN, "-fdata-sections", "-ferror-limit=0", "-x", "c++"));
     return flags;
+  }
+
+  private static List<String> renamingMain(Language language, Path scratch) throws IOException {
+    if (language == Language.CPP) {
+      return List.of(OtherFile.RENAMES_MAIN);
+    }
+    String pragma = Externals.aliases(Map.of("main", Externals.MAIN));
+    return List.of("-include", Files.writeString(scratch.resolve("main.h"), pragma).toString());
   }
 
   private static String ending(MeasuredSource source) {
@@ -194,13 +205,13 @@ public record LibraryObject(
     if (Language.of(file) == Language.CPP) {
       return compile(file, flags, ofCpp(scratch), scratch.resolve(CHECKED));
     }
-    List<String> all = Stream.concat(flags.stream(), OF_LIBRARY.stream()).toList();
+    List<String> all = Stream.of(flags, OF_LIBRARY, renamingMain(Language.C, scratch)).flatMap(List::stream).toList();
     Path code = scratch.resolve("checked.ll");
     require(
         run(
             file,
             all,
-            List.of("-x", "c", "-S", "-emit-llvm", "-Xclang", "-disable-llvm-passes"),
+            List.of("-fno-sanitize-trap=" + PASSABLE, "-fsanitize-recover=" + PASSABLE, "-x", "c", "-S", "-emit-llvm", "-Xclang", "-disable-llvm-passes"),
             code));
     Files.writeString(
         code,
@@ -227,7 +238,7 @@ public record LibraryObject(
                 .formatted(MutantSwitch.FUNCTION, firstNumber),
             source.text(),
             source.mutants());
-    // memory.h knows its variables by the name of this file.
+    // sanitizer.c knows its variables by the name of this file.
     Path file = scratch.resolve("farkas_mutated" + ending(source));
     Path object = scratch.resolve("mutated.o");
     while (!time.over()) {
@@ -236,7 +247,7 @@ public record LibraryObject(
           expanded(
                   file,
                   flagsOf(source),
-                  OF_MUTANTS,
+                  Stream.concat(OF_MUTANTS.stream(), renamingMain(source.language(), scratch).stream()).toList(),
                   object,
                   Math.min(time.remainingMillis(), NativeBuild.TIMEOUT_MILLIS))
               .run();

@@ -1,5 +1,6 @@
 package org.farkas.library.engine;
 
+import java.util.HashMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,8 @@ public final class LibraryProgram {
   private final Path joined;
   private final boolean cpp;
   private final List<Path> own;
+  private final List<String> libraries;
+  private final Map<List<String>, Path> refusals = new HashMap<>();
   private final Map<String, String> replacements;
   private final Set<String> defined = new HashSet<>();
   private List<String> mutated = List.of();
@@ -55,13 +58,16 @@ public final class LibraryProgram {
    * Joins the objects.
    *
    * @param replacements by function of the system, that of the suite
+   * @param libraries the flags for the other libraries that it needs
    */
   public LibraryProgram(
       List<LibraryObject> objects,
       Map<String, String> replacements,
       Language language,
+      List<String> libraries,
       Path scratch)
       throws IOException {
+    this.libraries = List.copyOf(libraries);
     this.cpp = language == Language.CPP;
     this.scratch = scratch;
     this.replacements = new TreeMap<>(replacements);
@@ -143,78 +149,98 @@ public final class LibraryProgram {
     return DiagnosticException.user(NOT_BUILT, message, "");
   }
 
-  private List<String> inputs(String mainFile, UnaryOperator<String> target) {
+  /** A test may not reach a function whose stub the program lacks. */
+  private List<String> inputs(String mainFile, Predicate<String> hasStub) {
     List<String> all =
         new ArrayList<>(
             List.of(EngineRuntime.object(mainFile, cpp, scratch).toString(), joined.toString()));
     if (cpp) {
       all.add("-Wl,--allow-multiple-definition"); // a suite includes fixtures, as the thunks do
     }
+    List<String> refused = new ArrayList<>();
     replacements.forEach(
-        (symbol, replacement) ->
-            all.add("-Wl,--defsym=__wrap_%s=%s".formatted(symbol, target.apply(replacement))));
+        (symbol, stub) -> {
+          if (stub.equals(Externals.UNEXPECTED) || (SystemStubs.isStub(stub) && !hasStub.test(stub))) {
+            refused.add(symbol);
+          } else {
+            all.add("-Wl,--defsym=__wrap_%s=%s".formatted(symbol, stub));
+          }
+        });
+    if (!refused.isEmpty()) {
+      all.add(refusing(refused).toString());
+    }
     return all;
+  }
+
+  /** An object whose functions tell the search or the meter their names. */
+  private synchronized Path refusing(List<String> symbols) {
+    String text =
+        symbols.stream()
+            .map("long __wrap_%1$s(void) { return farkas_refuse(\"%1$s\"); }\n"::formatted)
+            .collect(Collectors.joining("", "long farkas_refuse(const char *);\n", ""));
+    return refusals.computeIfAbsent(
+        symbols,
+        _ -> {
+          try {
+            return LibraryObject.plain(text, List.of(), Files.createTempDirectory(scratch, "refusals"));
+          } catch (IOException e) {
+            throw NativeBuild.scratchFailure(scratch, e);
+          }
+        });
   }
 
   /**
    * What a suite is linked with so that it prints its slots. An older suite may lack some stubs.
    */
   public List<String> meter(Predicate<String> hasStub) {
-    return inputs(
-        "meter",
-        it -> {
-          if (it.equals(Externals.UNEXPECTED)) {
-            return "farkas_report_unexpected";
-          }
-          return hasStub.test(it) || !it.startsWith("farkas_system_") ? it : "__wrap_abort";
-        });
+    return inputs("meter", hasStub);
   }
 
-  /** The functions whose calls end a test, in alphabetical order. */
-  public List<String> forbiddenFunctions() {
-    return replacements.keySet().stream()
-        .filter(it -> Externals.UNEXPECTED.equals(replacements.get(it)))
-        .toList();
-  }
-
-  /** Links the search. Empty if an inline function of the headers would leave the library. */
-  public Optional<Path> engine(String thunks, List<String> flags, BuildToolchain toolchain)
+  /** Links the search of a C library. */
+  public Path engine(SupportText support, List<String> flags, BuildToolchain toolchain)
       throws IOException {
     LibraryObject calls =
         LibraryObject.compile(
-            Files.writeString(scratch.resolve("thunks.c"), thunks),
+            Files.writeString(scratch.resolve("thunks.c"), support.thunks()),
             flags,
             scratch.resolve("thunks.o"));
-    if (!calls.symbols().needed().stream()
-        .allMatch(it -> defined.contains(it) || Externals.isHarmless(it))) {
-      return Optional.empty();
-    }
-    return Optional.of(engine(List.of(calls.object()), toolchain));
+    return engine(List.of(calls.object()), support::defines, toolchain);
   }
 
   /** The same with the objects of thunks, unless the library has them. */
   public Path engine(List<Path> thunks, BuildToolchain toolchain) {
-    List<String> inputs = inputs("engine", it -> it);
+    return engine(thunks, _ -> false, toolchain);
+  }
+
+  private Path engine(List<Path> thunks, Predicate<String> hasStub, BuildToolchain toolchain) {
+    List<String> inputs = inputs("engine", hasStub);
     inputs.addAll(mutated);
     inputs.addAll(0, thunks.stream().map(Path::toString).toList());
+    // The search restores the data of shared libraries, which includes the links between them.
+    inputs.add("-Wl,-z,now");
     return link(inputs, scratch.resolve("program"), toolchain);
   }
 
-  /** Those of some symbols that the libraries of the system lack. */
-  public Set<String> undefined(Set<String> symbols, List<String> flags, BuildToolchain toolchain)
+  /**
+   * Those of some symbols that the libraries of the system lack.
+   *
+   * @param flags for further libraries
+   */
+  public static Set<String> undefined(
+      Set<String> symbols, BuildToolchain toolchain, boolean cpp, List<String> flags, Path scratch)
       throws IOException {
     Set<String> missing = new TreeSet<>(symbols);
-    missing.removeIf(Externals::isAllocator);
+    // The probe cannot refer to the thread-local variables of std::call_once.
+    missing.removeIf(it -> Externals.isAllocator(it) || it.contains("__once_call"));
     if (!missing.isEmpty()) {
       String text =
           missing.stream()
               .map("__asm__(\".data; .quad %s; .text\");\n"::formatted)
               .collect(Collectors.joining("", "", "int main(void) { return 0; }\n"));
-      List<String> inputs = new ArrayList<>(flags);
-      inputs.addAll(
-          List.of(LibraryObject.plain(text, List.of(), scratch).toString(), "-Wl,--no-demangle"));
+      List<String> inputs =
+          List.of(LibraryObject.plain(text, List.of(), scratch).toString(), "-Wl,--no-demangle", "-Wl,--error-limit=0");
       missing.retainAll(
-          NativeBuild.undefined(linked(inputs, scratch.resolve("probe"), toolchain).output()));
+          NativeBuild.undefined(linked(inputs, flags, scratch.resolve("probe"), toolchain, cpp).output()));
     }
     return missing;
   }
@@ -228,11 +254,12 @@ public final class LibraryProgram {
   }
 
   private Path link(List<String> inputs, Path program, BuildToolchain toolchain) {
-    require(linked(inputs, program, toolchain), "it does not link");
+    require(linked(inputs, libraries, program, toolchain, cpp), "it does not link");
     return program;
   }
 
-  private ToolRun linked(List<String> inputs, Path program, BuildToolchain toolchain) {
+  private static ToolRun linked(List<String> inputs, List<String> libraries, Path program, BuildToolchain toolchain, boolean cpp) {
+    Path scratch = program.resolveSibling("");
     return new SuiteCompiler(
             _ -> List.of(),
             Optional.of(toolchain),
@@ -240,6 +267,6 @@ public final class LibraryProgram {
             cpp ? SuiteCompiler.Variant.FRAMEWORK : SuiteCompiler.Variant.PLAIN,
             scratch,
             scratch)
-        .link(inputs, cpp ? List.of("-lstdc++", "-ldl") : List.of(), program);
+        .link(inputs, Stream.concat(libraries.stream(), cpp ? Stream.of("-lstdc++", "-ldl") : Stream.empty()).toList(), program);
   }
 }

@@ -1,5 +1,9 @@
 package org.farkas.library.engine;
 
+import org.farkas.base.SourceSpan;
+import java.util.Map;
+import java.util.Optional;
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +52,43 @@ public final class LibrarySearch {
   }
 
   /**
+   * After its least time, the search goes on only while it finds enough for the time that it takes
+   * from the direct searches.
+   *
+   * @param rivalMillis what these would have without it
+   */
+  public record Yield(long leastMillis, long rivalMillis) {
+    public static final Yield IGNORED = new Yield(Long.MAX_VALUE, 0);
+  }
+
+  /**
+   * A file of the project that tests may read.
+   *
+   * @param path from the root
+   * @param bytes one in each char
+   */
+  public record Sample(String path, String bytes) {}
+
+  /**
+   * What its tests may use.
+   *
+   * @param hasFolder whether the suite can give a test real files
+   * @param samples the shorter ones first
+   */
+  public record Surroundings(Path root, boolean hasFolder, List<Sample> samples, List<FaultSite> tolerated) {}
+
+  /**
+   * The discarded runs with one cause.
+   *
+   * @param detail a name or a clause; may be empty
+   * @param example the calls of one such run
+   * @param slots those that only such runs have reached
+   * @param functions most of their lost calls have this cause
+   */
+  public record Loss(LossCause cause, String detail, long runs, Optional<SourceSpan> where, Optional<FaultSite> passed,
+      Optional<Scenario> example, BitSet slots, Set<String> functions) {}
+
+  /**
    * How long it runs.
    *
    * @param counted whether times are counted work, so that one worker repeats its result
@@ -61,7 +102,13 @@ public final class LibrarySearch {
       long patienceMillis,
       long polishMillis,
       long strengthenMillis,
-      Allowance allowance) {
+      Allowance allowance,
+      Yield byYield) {
+    /** The same with another most time for the search itself. */
+    public Limits with(long mostMillis, Yield rule) {
+      return new Limits(seed, workers, counted, mostMillis, patienceMillis, polishMillis, strengthenMillis, allowance, rule);
+    }
+
     long allMillis() {
       return searchMillis + polishMillis + strengthenMillis;
     }
@@ -86,11 +133,16 @@ public final class LibrarySearch {
       Collection<String> words,
       Collection<String> samples,
       List<Scenario> seeds,
+      Surroundings surroundings,
       boolean compares) {
+    public Request with(Limits other) {
+      return new Request(other, slots, wanted, mutants, needsTest, words, samples, seeds, surroundings, compares);
+    }
+
     /** The same for a program with two versions, which returns the tests on which they differ. */
     public Request comparing(int allSlots, BitSet changed) {
       return new Request(
-          limits, allSlots, changed, mutants, needsTest, words, samples, seeds, true);
+          limits, allSlots, changed, mutants, needsTest, words, samples, seeds, surroundings, true);
     }
   }
 
@@ -104,6 +156,8 @@ public final class LibrarySearch {
    * @param killed the mutants that a test kills, and those that were not wanted
    * @param survivors the other mutants that a scenario reaches
    * @param unpolished the number of tests that lacked the time to shrink
+   * @param successes for each test, the operations that it calls without an error
+   * @param unfinished whether it has ended before it stalled
    */
   public record Result(
       List<LibraryTest> tests,
@@ -113,7 +167,10 @@ public final class LibrarySearch {
       Set<String> unseen,
       BitSet killed,
       BitSet survivors,
-      int unpolished) {}
+      int unpolished,
+      Map<Scenario, Set<String>> successes,
+      List<Loss> losses,
+      boolean unfinished) {}
 
   public static Scenario scenario(
       List<Scenario.Operation> steps, SequencedMap<String, ScenarioValue> objects) {
@@ -144,32 +201,67 @@ public final class LibrarySearch {
               limits.allMillis() * (limits.counted() ? SLOWEST : 1) + MARGIN_MILLIS);
     }
     LibraryProgram.require(run, "its search cannot run");
-    return result(api, run.output().lines().map(RecordJson::tree).toList());
+    List<JsonNode> lines = run.output().lines().map(RecordJson::tree).toList();
+    return result(api, request.surroundings(), lines, losses(engine, api, request.surroundings(), lines));
   }
 
-  private static Result result(LibraryApi api, List<JsonNode> lines) {
+  private static List<Loss> losses(Path engine, LibraryApi api, Surroundings surroundings, List<JsonNode> lines) throws IOException {
+    List<EngineProtocol.Loss> all = messages(lines, "loss", EngineProtocol.Loss.class).toList();
+    List<Long> codes = all.stream().map(EngineProtocol.Loss::code).filter(it -> it != 0).toList();
+    List<List<SourceSpan>> places = CodePlaces.of(engine, codes);
+    List<Loss> losses = new ArrayList<>();
+    for (EngineProtocol.Loss each : all) {
+      int index = codes.indexOf(each.code());
+      BitSet slots = new BitSet();
+      each.slots().forEach(slots::set);
+      losses.add(
+          new Loss(
+              each.cause(),
+              EngineProtocol.text(each.detail()),
+              each.runs(),
+              index < 0 || index >= places.size() ? Optional.empty() : places.get(index).stream().findFirst(),
+              each.passed().stream().map(it -> EngineOutput.site(it, surroundings)).findFirst(),
+              Optional.of(each.steps()).filter(it -> !it.isEmpty()).map(it -> EngineOutput.scenario(api, surroundings, it)),
+              slots,
+              names(api, each.operations())));
+    }
+    return losses;
+  }
+
+  private static Set<String> names(LibraryApi api, List<Integer> operations) {
+    return operations.stream().map(it -> api.operations().get(it).name()).collect(Collectors.toSet());
+  }
+
+  private static Result result(LibraryApi api, Surroundings surroundings, List<JsonNode> lines, List<Loss> losses) {
     Set<Integer> dropped =
         messages(lines, "dropped", EngineProtocol.Dropped.class)
             .map(EngineProtocol.Dropped::order)
             .collect(Collectors.toSet());
     List<EngineProtocol.Summary> summaries =
         messages(lines, "summary", EngineProtocol.Summary.class).toList();
+    List<LibraryTest> tests = new ArrayList<>();
+    Map<Scenario, Set<String>> successes = new HashMap<>();
+    messages(lines, "test", EngineProtocol.Test.class)
+        .filter(it -> !dropped.contains(it.order()))
+        .sorted(Comparator.comparingInt(EngineProtocol.Test::order))
+        .forEach(
+            it -> {
+              tests.add(EngineOutput.test(api, surroundings, it));
+              successes.put(tests.getLast().scenario(), names(api, it.successes()));
+            });
     Result result =
         new Result(
-            messages(lines, "test", EngineProtocol.Test.class)
-                .filter(it -> !dropped.contains(it.order()))
-                .sorted(Comparator.comparingInt(EngineProtocol.Test::order))
-                .map(it -> EngineOutput.test(api, it))
-                .collect(Collectors.toCollection(ArrayList::new)),
+            tests,
             messages(lines, "fault", EngineProtocol.Fault.class)
-                .map(it -> EngineOutput.scenario(api, it))
+                .map(it -> EngineOutput.scenario(api, surroundings, it.steps()))
                 .collect(Collectors.toCollection(ArrayList::new)),
             new ArrayList<>(),
             new HashSet<>(),
             new HashSet<>(),
             new BitSet(),
             new BitSet(),
-            summaries.stream().mapToInt(EngineProtocol.Summary::unpolished).sum());
+            summaries.stream().mapToInt(EngineProtocol.Summary::unpolished).sum(),
+ successes, losses, summaries.stream().anyMatch(EngineProtocol.Summary::unfinished));
     for (EngineProtocol.Summary summary : summaries) {
       DebugLog.log("library search: %s", summary.statistics());
       summary.killed().forEach(result.killed::set);

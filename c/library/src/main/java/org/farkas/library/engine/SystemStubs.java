@@ -67,6 +67,10 @@ public final class SystemStubs {
     return Optional.ofNullable(STUBS.get(function));
   }
 
+  public static boolean isStub(String function) {
+    return function.startsWith(PREFIX);
+  }
+
   /** Whether a stub only hides the devices, and otherwise opens real files. */
   public static boolean opensFiles(String stub) {
     return stub.startsWith(PREFIX + "open_");

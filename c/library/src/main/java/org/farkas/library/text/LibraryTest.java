@@ -1,5 +1,6 @@
 package org.farkas.library.text;
 
+import java.util.Set;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -41,7 +42,7 @@ public record LibraryTest(
   /** It follows the statement that reads an {@linkplain Kind#IGNORED ignored} value. */
   static final String IGNORED_COMMENT = "/* This value varies between builds or runs. */";
 
-  /** The order is that of {@code objects.h}. */
+  /** {@code observations.h} has the same names. */
   public enum Kind {
     NUMBER,
     REAL,
@@ -102,6 +103,12 @@ public record LibraryTest(
     return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 
+  public boolean givesFiles() {
+    return scenario.operations().stream()
+        .flatMap(it -> it.arguments().values().stream())
+        .anyMatch(it -> it instanceof ScenarioValue.Composed each && Set.of(FILE, DESCRIPTOR).contains(each.form()));
+  }
+
   public boolean checksSomething() {
     return !checks.isEmpty();
   }
@@ -124,10 +131,14 @@ public record LibraryTest(
     return new LibraryTest(scenario, List.copyOf(left), key, succeeds, keepsBlocks, keepsState, usesFolder, tolerated);
   }
 
-  /** Calls without checks; the last one is the key. Any of them may touch files. */
+  /** Calls without checks; the last one is the key. */
   public static LibraryTest unchecked(Scenario scenario) {
+    return unchecked(scenario, false);
+  }
+
+  public static LibraryTest unchecked(Scenario scenario, boolean usesFolder) {
     return new LibraryTest(
-        scenario, List.of(), scenario.operations().size() - 1, false, true, true, true, List.of());
+        scenario, List.of(), scenario.operations().size() - 1, false, true, true, usesFolder, List.of());
   }
 
   /**

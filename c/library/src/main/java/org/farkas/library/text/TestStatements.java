@@ -27,7 +27,7 @@ public final class TestStatements {
   /** Larger objects are static, because a board has a small stack. */
   private static final int MAX_STACK_BYTES = 4096;
 
-  /** As in {@code run.h}. */
+  /** As in {@code arguments.c}. */
   private static final int STREAM_BYTES = 1024;
 
   private final LibraryApi api;

@@ -7,6 +7,7 @@
 #include "model.h"
 #include "objects.h"
 #include "observations.h"
+#include "samples.h"
 #include "scenario.h"
 #include "thunks.h"
 
@@ -23,7 +24,7 @@ static int is_misread(const struct step *step, const struct parameter *to,
   if (step->releases || !*object->variable || object->type > VOID_TYPE) {
     return 0;
   }
-  if (to->role == VARIABLE && object->part == RESULT) {
+  if (to->role == VARIABLE && object->part == RESULT && !object->is_array) {
     return 1;
   }
   return to->type == TEXT_TYPE && to->partner < 0 && !(object->of_test && to->is_written)
@@ -39,6 +40,11 @@ int find_objects(struct step *step) {
       continue;
     }
     struct object *object = find_object(argument->from, argument->part);
+    int is_element = operation_of(step)->purpose == ARRAY;
+    if (is_element && (!object || !fits(operation_of(step), parameter, object))) {
+      argument->mode = NULL_VALUE;
+      continue;
+    }
     for (int i = pool.count; !object || !fits(operation_of(step), parameter, object);
          object = &pool.objects[--i]) {
       if (i == 0 || step->releases) {
@@ -49,11 +55,24 @@ int find_objects(struct step *step) {
     argument->from = object->id;
     argument->part = object->part;
     run.oddities += is_misread(step, parameter, object);
-    for (int other = 0; other < k; other++) {
+    for (int other = 0; other < k && !is_element; other++) {
       run.oddities += call.passed[other] == object;
     }
   }
   return 1;
+}
+
+/* A suite ends the data of a sample with a NUL, as a string literal does. */
+static byte *make_sample(struct step *step, int k) {
+  const struct parameter *parameter = parameter_of(step, k);
+  text contents = contents_of(&step->arguments[k]);
+  int size = contents.size + library.types[parameter->type].is_text;
+  byte *data = allocate(size, MALLOC_ALIGNMENT, 1);
+  memset(mempcpy(data, contents.bytes, contents.size), 0, size - contents.size);
+  step->arguments[k].value = 0;
+  farkas_lengths[k] = contents.size;
+  grant_work_for(&step->arguments[k]);
+  return data;
 }
 
 static byte *make_data(struct step *step, int k) {
@@ -63,7 +82,7 @@ static byte *make_data(struct step *step, int k) {
   int limit = parameter->partner >= 0 && parameter_of(step, parameter->partner)->bits < 32
                   ? (1 << (parameter_of(step, parameter->partner)->bits - 1)) - 1
                   : MAX_CAPACITY / type->size;
-  if (parameter->by_value) {
+  if (parameter->by_value || lists_elements(operation_of(step))) {
     argument->value = 0;
   }
   if (parameter->was_cell) {
@@ -73,7 +92,9 @@ static byte *make_data(struct step *step, int k) {
     limit = parameter->elements;
     argument->value = limit;
   }
-  argument->size = MIN(argument->size / type->size, limit) * type->size;
+  /* A string in a structure keeps room for its NUL. */
+  int ends = parameter->by_value && parameter->elements && type->is_text;
+  argument->size = MIN(argument->size / type->size, limit - ends) * type->size;
   argument->value = MIN(MAX(argument->value, 0), limit);
   int given = argument->size / type->size;
   if (argument->value <= given && !parameter->elements) {
@@ -93,11 +114,15 @@ static byte *make_data(struct step *step, int k) {
 
 static FILE *make_stream(struct step *step, int k) {
   struct argument *argument = &step->arguments[k];
-  int writes = argument->size == 0;
+  text contents = contents_of(argument);
+  int writes = contents.size == 0;
   argument->value = writes;
-  int size = writes ? STREAM_BYTES : argument->size;
-  byte *data =
-      memcpy(memset(allocate(size, MALLOC_ALIGNMENT, 1), 0, size), argument->bytes, argument->size);
+  argument->sample *= !writes;
+  argument->size *= !writes;
+  int size = writes ? STREAM_BYTES : contents.size;
+  byte *data = allocate(size, MALLOC_ALIGNMENT, 1);
+  memset(mempcpy(data, contents.bytes, contents.size), 0, size - contents.size);
+  grant_work_for(argument);
   call.passed[k] = add_object(step, k, data, size, 1);
   FILE *stream = fmemopen(data, size, writes ? "w" : "r");
   call.passed[k]->stream = stream;
@@ -126,6 +151,10 @@ static void *make_pointer(struct step *step, int k) {
   if (argument->mode == IN_FILE) {
     return make_file(step, k);
   }
+  if (object && object->is_array) {
+    farkas_lengths[k] = object->used;
+    return object->pointer;
+  }
   if (object && parameter->role == VARIABLE) {
     return guarded_variable(object);
   }
@@ -142,7 +171,7 @@ static void *make_pointer(struct step *step, int k) {
   switch (parameter->role) {
     case DATA:
     case ANY:
-      return make_data(step, k);
+      return argument->sample ? make_sample(step, k) : make_data(step, k);
     case STREAM:
       return make_stream(step, k);
     case CALLBACK:
@@ -163,6 +192,10 @@ static void *make_pointer(struct step *step, int k) {
 void make_arguments(struct step *step) {
   FOR_PARAMETERS(step) {
     struct parameter *parameter = parameter_of(step, k);
+    if (step->arguments[k].sample && !takes_sample(step, k)) {
+      step->arguments[k].sample = 0;
+      step->arguments[k].size = 0;
+    }
     call.values[k].pointer =
         parameter->role >= DATA && parameter->role != END ? make_pointer(step, k) : 0;
   }
@@ -196,6 +229,8 @@ void make_arguments(struct step *step) {
              library.types[parameter->type].is_real && call.passed[k]->size == 4 ? (void *)&narrow
                                                                                  : &initial,
              call.passed[k]->size);
+    } else if (parameter->role == NUMBER && argument->mode == IN_FILE) {
+      call.values[k].number = make_descriptor(step, k);
     } else if (parameter->role != NOTHING && parameter->role <= LENGTH) {
       call.values[k].number = argument->value;
     }

@@ -1,9 +1,11 @@
 #include "calls.h"
 
 #include "input.h"
+#include "lists.h"
 #include "model.h"
 #include "objects.h"
 #include "random.h"
+#include "samples.h"
 #include "scenario.h"
 #include "shared.h"
 #include "values.h"
@@ -21,7 +23,7 @@ enum { REFERENCE_BYTES = __builtin_offsetof(struct argument, size) };
 
 static int is_usable(const struct operation *operation) {
   const struct type *made = &library.types[operation->parameters[RESULT].type];
-  return operation->purpose != ZEROED || (made->written == 0 && shared->runs > WARM_UP_RUNS);
+  return operation->purpose != ZEROED || operation->count > 0 || (made->written == 0 && shared->runs > WARM_UP_RUNS);
 }
 
 int choose_object(const struct scenario *scenario, int at, struct step *step, int k) {
@@ -50,8 +52,7 @@ static int can_be_new(const struct parameter *parameter) {
          && !parameter->constant && !parameter->by_value;
 }
 
-/* Inserts a call that makes an object for a parameter. Returns the new position of its user. */
-static int add_producer(struct scenario *scenario, int at, struct step *user, int k, int depth) {
+int add_producer(struct scenario *scenario, int at, struct step *user, int k, int depth) {
   struct parameter *needed = parameter_of(user, k);
   struct step model = {.times = 1};
   int weights = 0;
@@ -62,7 +63,7 @@ static int add_producer(struct scenario *scenario, int at, struct step *user, in
     for (int n = 0; n <= each->count; n++) {
       struct parameter *made = &each->parameters[n == each->count ? RESULT : n];
       if (!is_a(made->type, needed->type) || !takes_type(operation_of(user), needed, made)
-          || !is_usable(each)) {
+          || !is_usable(each) || each->purpose == ARRAY) {
         continue;
       }
       if (n < each->count && made->role != VARIABLE && !made->initialises) {
@@ -129,21 +130,26 @@ static int take_word_of_file(const struct scenario *scenario, int at, struct arg
   if (!file || one_in(2)) {
     return 0;
   }
-  int start = below(file->size);
+  text all = contents_of(file);
+  int start = below(all.size);
   int end = start;
-  while (start > 0 && is_in_word(file->bytes[start - 1])) {
+  while (start > 0 && is_in_word(all.bytes[start - 1])) {
     start--;
   }
-  while (end < file->size && is_in_word(file->bytes[end])) {
+  while (end < all.size && is_in_word(all.bytes[end])) {
     end++;
   }
-  splice(argument, 0, 0, file->bytes + start, end - start);
+  splice(argument, 0, 0, all.bytes + start, end - start);
   return 1;
 }
 
 static int new_object(struct scenario *scenario, int at, struct step *step, int k, int depth) {
   struct parameter *parameter = parameter_of(step, k);
   int may_be_new = can_be_new(parameter) && operation_of(step)->purpose == CALL;
+  at = add_array(scenario, at, step, k, depth);
+  if (step->arguments[k].mode == MADE) {
+    return at;
+  }
   if (may_be_new
       && (parameter->initialises ? !one_in(3)
                                  : one_in(library.types[parameter->type].written ? 12 : 2)
@@ -163,26 +169,50 @@ static int new_object(struct scenario *scenario, int at, struct step *step, int 
   return at;
 }
 
+void new_file(struct step *step, int k) {
+  struct argument *argument = &step->arguments[k];
+  *argument = (struct argument){.mode = IN_FILE};
+  if (takes_sample(step, k) && one_in(3)) {
+    choose_sample(argument);
+  } else if (!one_in(8)) {
+    splice_text(argument, &library.types[TEXT_TYPE], 0, 0,
+                seeds.sample_count && !one_in(4) ? new_sample() : new_text());
+  }
+}
+
 int new_argument(struct scenario *scenario, int at, struct step *step, int k, int depth) {
+  struct parameter *parameter = parameter_of(step, k);
+  int role = parameter->role;
+  int purpose = operation_of(step)->purpose;
+  int null_odds = purpose != LITERAL && purpose != ZEROED   ? 16
+                  : role == CALLBACK                        ? 40
+                  : role == DATA && parameter->partner >= 0 ? 6
+                                                            : 2;
+  if (lists_elements(operation_of(step))) {
+    return new_element(scenario, at, step, k, depth);
+  }
+  if (role == NOTHING
+      || (role >= DATA && role != END && purpose <= ASSIGN && !parameter->by_value
+          && one_in(null_odds) && dares(parameter, NULL_VALUE))) {
+    step->arguments[k] = (struct argument){.mode = NULL_VALUE};
+    return at;
+  }
+  return new_value(scenario, at, step, k, depth);
+}
+
+int new_value(struct scenario *scenario, int at, struct step *step, int k, int depth) {
   struct parameter *parameter = parameter_of(step, k);
   struct argument *argument = &step->arguments[k];
   int role = parameter->role;
   int purpose = operation_of(step)->purpose;
-  int null_odds = purpose != LITERAL                        ? 16
-                  : role == CALLBACK                        ? 40
-                  : role == DATA && parameter->partner >= 0 ? 6
-                                                            : 2;
   *argument = (struct argument){.mode = VALUE};
-  if (role == NOTHING
-      || (role >= DATA && role != END && purpose <= LITERAL && !parameter->by_value
-          && one_in(null_odds) && dares(parameter, NULL_VALUE))) {
-    argument->mode = NULL_VALUE;
+  if (parameter->is_path && !one_in(6)) {
+    new_file(step, k);
     return at;
   }
-  if (parameter->is_path && !one_in(8)) {
-    argument->mode = IN_FILE;
-    splice_text(argument, &library.types[TEXT_TYPE], 0, 0,
-                seeds.sample_count && !one_in(4) ? new_sample() : new_text());
+  if (role != ANY && (is_input(parameter) || role == STREAM) && takes_sample(step, k)
+      && one_in(parameter->partner >= 0 || role == STREAM ? 6 : 16)) {
+    choose_sample(argument);
     return at;
   }
   if (role == DATA && parameter->type == TEXT_TYPE && parameter->constant
@@ -212,7 +242,8 @@ int new_argument(struct scenario *scenario, int at, struct step *step, int k, in
     case OBJECT:
       return new_object(scenario, at, step, k, depth);
     case VARIABLE:
-      if (one_in(2)) {
+      at = add_array(scenario, at, step, k, depth);
+      if (argument->mode != MADE && one_in(2)) {
         choose_object(scenario, at, step, k);
       }
       break;
@@ -298,7 +329,8 @@ int add_any_call(struct scenario *scenario, int at) {
   for (int tries = 0; tries < CALL_TRIES; tries++) {
     int chosen = below(library.operation_count);
     int purpose = library.operations[chosen].purpose;
-    if (purpose == FEED
+    if (purpose == FEED || (purpose == PROGRAM && at == 0)
+        || (purpose == ASSIGN && one_in(2) && uses_object_of(scenario, at, chosen))
         || ((purpose == CALL || purpose == FIXTURE)
             && (!related || tries > CALL_TRIES / 2 || uses_object_of(scenario, at, chosen)))) {
       return add_call(scenario, at, chosen, 0, 0);

@@ -19,6 +19,15 @@ int repeat_value(const struct scenario *scenario, struct step *step, int at);
 /* Chooses an argument for a step that will stand at a position. Returns its new position. */
 int new_argument(struct scenario *scenario, int at, struct step *step, int k, int depth);
 
+/* Does the same, but the argument is not NULL. */
+int new_value(struct scenario *scenario, int at, struct step *step, int k, int depth);
+
+/* Makes an argument a file with some contents. */
+void new_file(struct step *step, int k);
+
+/* Inserts a call that makes an object for a parameter. Returns the new position of its user. */
+int add_producer(struct scenario *scenario, int at, struct step *user, int k, int depth);
+
 /* Inserts a call after the calls that it needs. Returns the position after it. */
 int add_call(struct scenario *scenario, int at, int operation, const struct step *model, int depth);
 

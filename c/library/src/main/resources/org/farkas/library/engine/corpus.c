@@ -1,16 +1,20 @@
 #include "corpus.h"
 
 #include "feedback.h"
+#include "input.h"
 #include "learning.h"
+#include "losses.h"
 #include "model.h"
 #include "observations.h"
 #include "random.h"
 #include "release.h"
 #include "run.h"
+#include "samples.h"
 #include "scenario.h"
 #include "selection.h"
 #include "shared.h"
 #include "stability.h"
+#include "tolerance.h"
 #include "values.h"
 #include "versions.h"
 #include "workers.h"
@@ -25,6 +29,12 @@ enum {
   LARGE_NUMBER_COST = 60,
   NULL_COST = 30,
   FIRST_NULL_COST = 120, /* The first argument is mostly the object of the call. */
+  SAMPLE_COST = 150,
+  EDIT_COST = 25,
+  MAX_SAMPLE_SIZE_COST = 200,
+  SAMPLE_BYTES_PER_COST = 64,
+  TOLERATED_COST = 60,
+  INVENTED_STATE_COST = 100, /* A caller rarely zeroes or assigns the state of a library. */
   WORK_PER_COST = 2000,
   CAPACITY_PER_COST = 256,
   LARGE_NUMBER = 1024,
@@ -66,13 +76,20 @@ int is_wanted(int goal) {
 
 int cost_of(const struct scenario *scenario) {
   int cost =
-      ODDITY_COST * run.oddities + FAILED_CALL_COST * run.failures + run.work / WORK_PER_COST;
+      ODDITY_COST * run.oddities + FAILED_CALL_COST * run.failures + run.work / WORK_PER_COST
+      + TOLERATED_COST * (passed.count > 0);
   for (const struct step *step = scenario->steps, *end = step + body_size(scenario); step < end;
        step++) {
     cost += STEP_COST + (step->times > 1) * LOOP_COST + injects_failure(step) * FAILURE_COST;
+    int purpose = operation_of(step)->purpose;
+    cost += INVENTED_STATE_COST * (purpose == ZEROED || purpose == ASSIGN);
     FOR_PARAMETERS(step) {
       const struct argument *each = &step->arguments[k];
-      if (has_bytes(step, k)) {
+      if (each->sample) {
+        int size = seeds.files[each->sample - 1].size;
+        cost += SAMPLE_COST + MIN(size / SAMPLE_BYTES_PER_COST, MAX_SAMPLE_SIZE_COST)
+                + EDIT_COST * edit_count(each);
+      } else if (has_bytes(step, k)) {
         cost += each->size / library.types[parameter_of(step, k)->type].size
                 + each->value / CAPACITY_PER_COST
                 + (each->value && is_input(parameter_of(step, k))) * PADDED_INPUT_COST;
@@ -89,9 +106,18 @@ int cost_of(const struct scenario *scenario) {
   return cost;
 }
 
-void add_entry(struct entry *entry) {
+static void add_entry(struct entry *entry) {
   int index = NEXT(shared->entry_count);
   shared->entries[index % MAX_ENTRIES] = entry;
+}
+
+void add_faulty_entry(struct scenario *scenario, int goal, int cost) {
+  struct entry *entry = pack(scenario);
+  entry->faults = 1;
+  entry->cost = cost;
+  entry->goals = share(sizeof(int));
+  entry->goals[0] = goal;
+  add_entry(entry);
 }
 
 struct entry *pick_entry(void) {
@@ -173,12 +199,26 @@ static int store(struct scenario *scenario, int cost) {
   return gained;
 }
 
+/* The search goes on behind a fault from such an entry, but no test comes from it. */
+static void keep_blocked(struct scenario *scenario) {
+  for (int i = run.touched_count - 1; i >= 0; i--) {
+    int goal = feedback.touched[i];
+    if (goal < library.slot_count && !corpus.cheapest[goal]) {
+      add_faulty_entry(scenario, goal, FAILURE_COST);
+      return;
+    }
+  }
+}
+
 int consider(struct scenario *scenario) {
   if (settings.compares) {
     compare_versions(scenario);
   }
   if (!execute(scenario, QUICK)) {
     shared->failed_runs++;
+    if (note_failed_run(scenario)) {
+      keep_blocked(scenario);
+    }
     learn_from_fault(scenario);
     return 0;
   }
@@ -223,11 +263,15 @@ int consider(struct scenario *scenario) {
   cost = cost_of(scenario);
   if (!add_releases(scenario)) {
     shared->leaking++;
+    note_refused_entry(scenario, LOST_BY_LEAK);
     return 0;
   }
   if (!is_stable(scenario)) {
     shared->unstable++;
+    note_refused_entry(scenario, LOST_BY_UNSTABLE);
     return 0;
   }
-  return store(scenario, cost);
+  int gained = store(scenario, cost);
+  report_tolerated_faults(scenario);
+  return gained;
 }

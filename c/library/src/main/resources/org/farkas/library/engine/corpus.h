@@ -33,7 +33,8 @@ int is_wanted(int goal);
 /* Returns what the scenario of the last run costs a reader. */
 int cost_of(const struct scenario *scenario);
 
-void add_entry(struct entry *entry);
+/* Keeps a scenario with a fault for further changes, until another entry has the goal. */
+void add_faulty_entry(struct scenario *scenario, int goal, int cost);
 
 /* Of a few entries, returns the one that has had the least work for what it holds. */
 struct entry *pick_entry(void);

@@ -2,12 +2,16 @@
  * The native search of a library. It reads the interface and the seeds from standard input, and
  * prints one line of JSON for each test and fault. See docs/internals/library-search.md.
  */
+#include <time.h>
+
 #include "base.h"
 #include "corpus.h"
+#include "descriptors.h"
 #include "faults.h"
 #include "feedback.h"
 #include "input.h"
 #include "items.h"
+#include "losses.h"
 #include "model.h"
 #include "mutants.h"
 #include "output.h"
@@ -19,16 +23,12 @@
 #include "shared.h"
 #include "streams.h"
 #include "switches.h"
+#include "system_state.h"
 #include "versions.h"
 #include "workers.h"
 
 /* The statistics fit into this many bytes. */
 enum { STATISTICS_BYTES = 512 };
-
-/* A test cannot give the library any standard input. */
-static ssize_t refuse_input(UNUSED void *cookie, UNUSED char *to, UNUSED size_t size) {
-  fail(UNUSABLE, 0);
-}
 
 static void prepare(void) {
   prepare_shared();
@@ -36,11 +36,17 @@ static void prepare(void) {
   random_state = settings.seed;
   prepare_feedback();
   prepare_corpus();
-  redirect_output();
+  prepare_losses();
+  prepare_descriptors();
+  prepare_streams();
+  /* No result may depend on the variables or the time zone of this machine. */
+  clearenv();
+  setenv("TZ", "UTC0", 1);
+  tzset();
+  register_system_variables();
   save_initial_state();
   prepare_switches();
   prepare_items();
-  stdin = fopencookie(0, "r", (cookie_io_functions_t){.read = refuse_input});
   /* The first reading starts the clock. */
   now_millis();
 }

@@ -26,6 +26,8 @@ enum {
 #define TRAP_INSTRUCTION "\x67\x0f\xb9"
 enum { TRAP_HAS_NUMBER = 0x40 };
 
+struct discarded discarded;
+
 static _Noreturn void fail_at(enum fault kind, const void *address, void *place, void **frame) {
   void *frames[MAX_FRAMES] = {in_program(place) ? place : 0};
   for (int count = in_program(place);
@@ -38,6 +40,12 @@ static _Noreturn void fail_at(enum fault kind, const void *address, void *place,
 
 _Noreturn __attribute__((noinline)) void fail(enum fault kind, const void *address) {
   fail_at(kind, address, 0, __builtin_frame_address(0));
+}
+
+_Noreturn void discard(enum cause cause, const char *detail) {
+  discarded.cause = cause;
+  *(char *)mempcpy(discarded.detail, detail, strnlen(detail, DETAIL_BYTES - 1)) = 0;
+  fail(UNUSABLE, 0);
 }
 
 EXPORTED void __ubsan_handle_type_mismatch_v1_abort(void) {
@@ -72,6 +80,7 @@ void fail_by_signal(int signal, siginfo_t *cause, void *context) {
   int null = signal == SIGSEGV && cause->si_code == SEGV_MAPERR
              && (uintptr_t)cause->si_addr < NULL_PAGE_BYTES;
   clear_stack((byte *)registers[REG_RSP] - STACK_RED_ZONE_BYTES);
+  discarded.cause = signal == SIGVTALRM ? LOST_BY_TOO_LONG : LOST_BY_CRASH;
   fail_at(null               ? NULL_POINTER
           : signal == SIGILL ? trapped(place)
                              : UNUSABLE,

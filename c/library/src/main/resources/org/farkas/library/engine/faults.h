@@ -15,6 +15,7 @@
   X(DIVISION) \
   X(OVERFLOW) \
   X(SHIFT) \
+  X(PASSED) \
   X(USE_AFTER_FREE) \
   X(INVALID_FREE) \
   X(ASSERTION) \
@@ -23,9 +24,44 @@
   X(UNUSABLE)
 // clang-format on
 
-enum fault { FAULTS(AS_CONSTANT) };
+/* A run is lost for one of these causes. LossCause.java explains them. */
+// clang-format off
+#define CAUSES(X) \
+  X(LIMIT) \
+  X(FAULT) \
+  X(PASSED_FAULT) \
+  X(MISUSE) \
+  X(ASSERTION) \
+  X(CRASH) \
+  X(TOO_LONG) \
+  X(MEMORY) \
+  X(EXIT) \
+  X(LEAK) \
+  X(UNSTABLE) \
+  X(SYSTEM_CALL) \
+  X(OUTSIDE_PATH) \
+  X(NO_FOLDER) \
+  X(STANDARD_STREAM) \
+  X(MISSING_FUNCTION)
+// clang-format on
 
-enum { MAX_FRAMES = 8 };
+#define AS_CAUSE(name) LOST_BY_##name,
+
+enum fault { FAULTS(AS_CONSTANT) };
+enum cause { CAUSES(AS_CAUSE) };
+
+enum { MAX_FRAMES = 8, DETAIL_BYTES = 64 };
+
+/* This tells why a run is UNUSABLE. Each run starts with zeros. */
+struct discarded {
+  enum cause cause;
+  char detail[DETAIL_BYTES];
+};
+
+extern struct discarded discarded;
+
+/* Ends a run that no test can repeat. The detail is a name or some words for the user. */
+_Noreturn void discard(enum cause cause, const char *detail);
 
 /* Ends the run with the return addresses of a fault. The search and the meter each define it. */
 _Noreturn void end_with(enum fault kind, const void *address, void **frames);

@@ -77,7 +77,7 @@ EXPORTED void __farkas_step(unsigned slot) {
   hit(slot);
   run.path = run.path * 31 + slot;
   if (++run.work > feedback.work_limit) {
-    fail(UNUSABLE, 0);
+    discard(LOST_BY_TOO_LONG, "");
   }
   if (trace.latest) {
     /* The slots of a decision are neighbours. */
@@ -94,5 +94,13 @@ EXPORTED void farkas_note(long subject) {
 }
 
 EXPORTED void farkas_unusable(void) {
-  fail(UNUSABLE, 0);
+  discard(LOST_BY_MISUSE, "");
+}
+
+/* Stands for a function that no test may reach. The initialisers of variables get zero. */
+EXPORTED long farkas_refuse(const char *function) {
+  if (run.active) {
+    discard(LOST_BY_MISSING_FUNCTION, function);
+  }
+  return 0;
 }

@@ -26,6 +26,7 @@ struct run {
   int oddities; /* It counts the arguments that are probably a misuse. */
   int failures; /* It counts the calls that have reported an error. */
   long work;
+  long granted_work; /* Its limit of work is higher by this much. */
   uint64_t path; /* This is a hash of its slots in order. */
   const struct scenario *scenario;
   struct thread *thread; /* It is NULL while the test's own thread runs. */

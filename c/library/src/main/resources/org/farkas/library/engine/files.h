@@ -1,29 +1,54 @@
 /*
- * The files that a test passes by their paths. They lie in memory, and can only be read. The
- * files.c and files.cpp of org.farkas.library.text do the same in a suite.
+ * The folder of a run, and the files that a test gives to the library. A run pays for them only
+ * when the library touches a file. A C++ suite has no folder, and keeps its files in memory.
  */
 #ifndef FARKAS_FILES_H
 #define FARKAS_FILES_H
 
-#include "base.h"
 #include "scenario.h"
 
-/* Each language defines this format of a path, which takes a number. */
-extern const char path_format[];
+enum { MAX_NAME = 64 };
 
-/* Opens a stream that reads some bytes. Each language defines it. */
-FILE *open_contents(text contents);
+/* Makes the folders of a worker. */
+void prepare_worker_folders(void);
 
-/*
- * Makes the file of an argument, and returns its path. The path varies with the layout, so no test
- * depends on it.
- */
+/* Returns the path of the file of an argument. */
 char *make_file(struct step *step, int k);
 
-FILE *farkas_system_open(const char *path, const char *mode);
+/* Returns the number of a descriptor for the file of an argument. */
+int make_descriptor(struct step *step, int k);
 
-int farkas_system_close(FILE *stream);
+/* Makes the run's folder the current one, and writes the given files. */
+void enter_folder(void);
 
+/* Opens the given file with an index for reading and writing. */
+long open_for_descriptor(int file);
+
+/* Answers a call of a C++ library that has a path. */
+long open_given_file(int reads, const char *path);
+
+/* A parameter is a path if the library looks for a file of its text, which no other argument has. */
+void learn_path(const char *path);
+
+/* A parameter is a descriptor if the library uses its number as one. */
+void learn_descriptor(int number);
+
+/* Says that a file may have changed. */
+void note_written_files(void);
+
+/* Observes the files that have changed since the last call. */
+void observe_files(int id);
+
+/* Observes the contents of one file. Only their start is given. */
+void observe_file(int id, int index, const char *name, text start, long size, uint32_t sum);
+
+/* Reverses the entries that getdents64() has returned, so that no test depends on their order. */
+void reverse_entries(byte *entries, long size);
+
+/* Tells whether the test of the last run needs a folder. */
+int uses_folder(void);
+
+/* Empties the folder. */
 void reset_files(void);
 
 #endif

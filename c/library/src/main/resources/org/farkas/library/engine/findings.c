@@ -8,16 +8,27 @@
 #include "scenario.h"
 #include "shared.h"
 #include "thunks.h"
+#include "tolerance.h"
 
 /* The linker puts this after the rest of the engine, and before the library. */
 __attribute__((section(".text.zz"))) void end_of_engine(void) {}
 
-void *fault_place(void) {
+void *fault_frame(void) {
   int at = 0;
   while (at < MAX_FRAMES - 1 && run.frames[at] < (void *)end_of_engine) {
     at++;
   }
-  return run.failed_allocation ?: run.frames[at];
+  return run.frames[at];
+}
+
+void *fault_place(void) {
+  return run.failed_allocation ?: fault_frame();
+}
+
+int is_about_null(void) {
+  int kind = run.fault == PASSED ? (int)tolerance.blocker->kind : -1;
+  return run.fault == NULL_POINTER || kind == PASSED_NULL_ARGUMENT || kind >= PASSED_NULL_FOR_NO_BYTES
+         || kind == PASSED_POINTER_OVERFLOW;
 }
 
 /* Tells whether the last call has left a state, or a buffer whose end it was told. */
@@ -56,13 +67,18 @@ int is_ordinary_fault(const struct scenario *scenario) {
         && (step < last || step->times > 1)) {
       return 0;
     }
-    if (purpose == ZEROED || purpose == FREE || (injects_failure(step) && step + 1 != last)) {
+    if (purpose == ZEROED || purpose == ASSIGN || purpose == FREE || operation_of(step)->is_variadic
+        || (injects_failure(step) && step + 1 != last)) {
       return 0;
     }
     FOR_PARAMETERS(step) {
       struct parameter *each = parameter_of(step, k);
       int mode = step->arguments[k].mode;
-      if (mode == NULL_VALUE ? run.fault == NULL_POINTER : each->role == ANY && mode != ITEM) {
+      /* The zeros at the end of an array are null pointers too. */
+      int is_null = lists_elements(operation_of(step))
+                        ? purpose == ARRAY && k == MAX_LISTED && step->arguments[k].value > 0
+                        : mode == NULL_VALUE;
+      if (is_null ? is_about_null() : each->role == ANY && mode != ITEM && mode != NULL_VALUE) {
         return 0;
       }
       if (each->role == OBJECT && mode == VALUE && !each->initialises) {

@@ -8,13 +8,16 @@
 #define FNV_OFFSET 2166136261u
 #define FNV_PRIME 16777619u
 
-/* Computes FNV-1a, as a suite does. */
-static inline uint32_t checksum(const byte *bytes, size_t size) {
-  uint32_t sum = FNV_OFFSET;
+static inline uint32_t continued_checksum(uint32_t sum, const byte *bytes, size_t size) {
   while (size--) {
     sum = (sum ^ *bytes++) * FNV_PRIME;
   }
   return sum;
+}
+
+/* Computes FNV-1a, as a suite does. */
+static inline uint32_t checksum(const byte *bytes, size_t size) {
+  return continued_checksum(FNV_OFFSET, bytes, size);
 }
 
 /* Computes a quicker hash, which only the search sees. */

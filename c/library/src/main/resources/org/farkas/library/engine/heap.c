@@ -23,7 +23,7 @@ byte *allocate(size_t size, size_t alignment, int of_test) {
                 + (alignment > MALLOC_ALIGNMENT ? alignment : 0);
   if ((size | alignment) > MAX_BLOCK_BYTES || heap.start + heap.used + room > HEAP_BYTES
       || heap.block_count == MAX_BLOCKS) {
-    fail(UNUSABLE, 0);
+    discard(LOST_BY_MEMORY, "");
   }
   byte *base = HEAP + (layout.descends ? HEAP_BYTES - heap.used - room : heap.start + heap.used);
   byte *start = (byte *)(((uintptr_t)base + GAP + alignment - 1) & -alignment);
@@ -57,7 +57,7 @@ void keep_heap(void) {
   heap.live_blocks = 0;
 }
 
-static struct block *block_to_free(byte *start) {
+struct block *block_to_free(byte *start) {
   unsigned number = in_heap(start - GAP) && in_heap(start) ? ((int *)start)[-1] : -1;
   if (number >= (unsigned)heap.block_count || heap.blocks[number].start != start
       || !heap.blocks[number].live || heap.blocks[number].of_test) {
@@ -68,7 +68,7 @@ static struct block *block_to_free(byte *start) {
 
 void release(void *start, enum allocator allocator) {
   struct block *block = block_to_free(start);
-  if (block->allocator != allocator) {
+  if (block->allocator != allocator && (block->allocator != BY_SYSTEM || allocator != BY_MALLOC)) {
     fail(INVALID_FREE, start);
   }
   memset(shadow(start), FREED, (block->size + 7) / 8);
@@ -83,7 +83,7 @@ EXPORTED void *farkas_heap_malloc(size_t size) {
 
 EXPORTED void *farkas_heap_calloc(size_t count, size_t size) {
   if (__builtin_mul_overflow(count, size, &size)) {
-    fail(UNUSABLE, 0);
+    discard(LOST_BY_MEMORY, "");
   }
   return memset(allocate(size, MALLOC_ALIGNMENT, 0), 0, size);
 }
@@ -103,13 +103,24 @@ EXPORTED int farkas_heap_posix_memalign(void **block, size_t alignment, size_t s
   return 0;
 }
 
+/* In a suite and in C++, the C library hands out blocks of its own heap. */
+static int is_foreign(const void *block) {
+  return (const byte *)block >= _end && !in_heap(block)
+         && (size_t)(stack_top - (const byte *)block) >= STACK_BYTES;
+}
+
 EXPORTED void farkas_heap_free(void *start) {
-  if (start) {
+  if (is_foreign(start)) {
+    __libc_free(start);
+  } else if (start) {
     release(start, BY_MALLOC);
   }
 }
 
 EXPORTED void *farkas_heap_realloc(void *old, size_t size) {
+  if (is_foreign(old)) {
+    return __libc_realloc(old, size);
+  }
   size_t kept = old ? MIN(block_to_free(old)->size, size) : 0;
   void *fresh = old && size == 0 ? 0 : memcpy(allocate(size, MALLOC_ALIGNMENT, 0), old, kept);
   farkas_heap_free(old);

@@ -3,6 +3,7 @@
 #define FARKAS_HEAP_H
 
 #include "base.h"
+#include "shadow.h"
 
 enum {
   MAX_BLOCKS = 1 << 16,
@@ -12,7 +13,8 @@ enum {
   NO_PAINT = -1,
 };
 
-enum allocator { BY_MALLOC, BY_NEW, BY_NEW_ARRAY };
+/* A shared library makes its blocks BY_SYSTEM. */
+enum allocator { BY_MALLOC, BY_SYSTEM, BY_NEW, BY_NEW_ARRAY };
 
 struct block {
   byte *start;
@@ -58,6 +60,13 @@ void reset_heap(void);
 
 /* Later resets keep the blocks so far. */
 void keep_heap(void);
+
+/* Returns the live block of the library at an address, or else ends the run. */
+struct block *block_to_free(byte *start);
+
+/* The allocator of the C library keeps these names when the engine replaces its functions. */
+void __libc_free(void *block);
+void *__libc_realloc(void *old, size_t size);
 
 /* Frees a block, which must come from the same allocator. */
 void release(void *start, enum allocator allocator);

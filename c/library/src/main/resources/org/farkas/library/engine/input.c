@@ -4,9 +4,11 @@
 #include "json.h"
 #include "model.h"
 #include "output.h"
+#include "samples.h"
 #include "scenario.h"
 #include "shared.h"
 #include "switches.h"
+#include "tolerance.h"
 
 struct seeds seeds;
 
@@ -64,6 +66,9 @@ static void read_settings(const struct json *json) {
       .deadline_millis = json_number(json, "deadlineMillis"),
       .millis_per_test = json_number(json, "millisPerTest"),
       .compares = json_flag(json, "compares"),
+      .least_millis = json_number(json, "leastMillis"),
+      .rival_millis = json_number(json, "rivalMillis"),
+      .has_folder = json_flag(json, "hasFolder"),
   };
 }
 
@@ -89,6 +94,7 @@ static void read_type(struct type *type, const struct json *json) {
       .is_class = json_flag(json, "cppClass"),
       .is_shown = json_flag(json, "shown"),
       .is_polymorphic = json_flag(json, "polymorphic"),
+      .is_list = json_flag(json, "list"),
   };
   JSON_EACH(each, limited_array(json, "fields", MAX_FIELDS)) {
     type->fields[type->field_count++] = (struct field){
@@ -106,6 +112,7 @@ static void read_type(struct type *type, const struct json *json) {
 }
 
 static void read_parameter(struct parameter *parameter, const struct json *json) {
+  const struct json *member = json_member(json, "member");
   *parameter = (struct parameter){
       .role = READ_ENUM(json, "role", role_names),
       .type = json_number(json, "type"),
@@ -118,6 +125,11 @@ static void read_parameter(struct parameter *parameter, const struct json *json)
       .moves = json_flag(json, "moves"),
       .elements = json_number(json, "elements"),
       .domain = READ_ENUM(json, "domain", domain_names),
+      .list_type = json_number(json, "listType"),
+      .offset_bits = json_number(member, "offsetBits"),
+      .member_bits = json_number(member, "bits"),
+      .union_number = json_number(member, "union"),
+      .alternative = json_number(member, "alternative"),
   };
   const struct json *choices = json_array(json, "choices");
   /* any_choice() reads a zero if there are no choices. */
@@ -131,11 +143,15 @@ static void read_operation(struct operation *operation, const struct json *json)
   operation->purpose = READ_ENUM(json, "purpose", purpose_names);
   operation->wanted = json_flag(json, "wanted");
   operation->sets_up = json_flag(json, "setsUp");
+  operation->is_variadic = json_flag(json, "variadic");
   operation->topics = json_number(json, "topics");
   JSON_EACH(each, limited_array(json, "parameters", MAX_PARAMETERS)) {
     read_parameter(&operation->parameters[operation->count++], each);
   }
   read_parameter(&operation->parameters[RESULT], json_member(json, "result"));
+  if (operation->purpose == ARRAY) {
+    library.types[operation->parameters[RESULT].type].array = operation;
+  }
 }
 
 static void read_argument(struct argument *argument, const struct json *json) {
@@ -150,7 +166,14 @@ static void read_argument(struct argument *argument, const struct json *json) {
       .size = MIN(contents.size, MAX_DATA),
       .value = json_number(json, "value"),
       .bytes = contents.bytes,
+      .sample = json_number(json, "sample") + 1,
   };
+  JSON_EACH(each, limited_array(json, "edits", MAX_EDITS)) {
+    text added = read_bytes(json_member(each, "added"));
+    add_edit(argument, json_number(each, "at"), json_number(each, "removed"), added.bytes,
+             added.size);
+  }
+  argument->bytes = memcpy(share(argument->size), argument->bytes, argument->size);
 }
 
 static void read_step(struct step *step, const struct json *json) {
@@ -186,6 +209,18 @@ static void read_seeds(const struct json *array) {
   }
 }
 
+static void read_tolerance(const struct json *array) {
+  tolerance.sites = share(array->count * sizeof *tolerance.sites);
+  JSON_EACH(each, array) {
+    text file = read_bytes(json_member(each, "file"));
+    tolerance.sites[tolerance.count++] = (struct site){
+        .kind = READ_ENUM(each, "fault", passable_names),
+        .file = memcpy(share(file.size + 1), file.bytes, file.size),
+        .line = json_number(each, "line"),
+    };
+  }
+}
+
 void read_input(void) {
   char *source = json_read_all(stdin);
   struct json *request = json_parse(source);
@@ -202,6 +237,8 @@ void read_input(void) {
   }
   seeds.words = read_texts(json_array(request, "words"), &seeds.word_count);
   seeds.samples = read_texts(json_array(request, "samples"), &seeds.sample_count);
+  seeds.files = read_texts(json_array(request, "files"), &seeds.file_count);
+  read_tolerance(json_array(request, "tolerated"));
   read_seeds(json_array(request, "seeds"));
   json_free(request);
   free(source);

@@ -15,6 +15,8 @@ struct seeds {
   int sample_count;
   text *words; /* These are parts of inputs. */
   text *samples; /* These are whole inputs. */
+  int file_count;
+  text *files; /* A test reads these from the project. The shorter ones come first. */
 };
 
 extern struct seeds seeds;

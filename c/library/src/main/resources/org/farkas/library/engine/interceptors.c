@@ -2,6 +2,7 @@
 
 #include "faults.h"
 #include "heap.h"
+#include "passing.h"
 #include "shadow.h"
 
 #include <strings.h>
@@ -13,13 +14,22 @@ size_t text_length(const char *text, size_t limit) {
   return length;
 }
 
+/* C2y lets a call that touches no bytes have null pointers. */
+static void allow_nulls(const char *function, size_t size, const void *one, const void *other) {
+  if (size == 0) {
+    excuse_null(function, !one + !other);
+  }
+}
+
 EXPORTED void *__asan_memmove(void *to, const void *from, size_t size) {
+  allow_nulls("memmove", size, to, from);
   check(from, size);
   check(to, size);
   return memmove(to, from, size);
 }
 
 EXPORTED void *__asan_memcpy(void *to, const void *from, size_t size) {
+  allow_nulls("memcpy", size, to, from);
   check(from, size);
   check(to, size);
   if (to != from && ((size_t)(to - from) < size || (size_t)(from - to) < size)) {
@@ -29,6 +39,7 @@ EXPORTED void *__asan_memcpy(void *to, const void *from, size_t size) {
 }
 
 EXPORTED void *__asan_memset(void *to, int value, size_t size) {
+  allow_nulls("memset", size, to, "");
   check(to, size);
   return memset(to, value, size);
 }
@@ -51,6 +62,7 @@ static int order(int difference) {
 }
 
 EXPORTED int __wrap_memcmp(const void *left, const void *right, size_t size) {
+  allow_nulls("memcmp", size, left, right);
   check(left, size);
   check(right, size);
   compared(left, size, right, size);
@@ -68,6 +80,7 @@ EXPORTED int __wrap_strcmp(const char *left, const char *right) {
 }
 
 EXPORTED int __wrap_strncmp(const char *left, const char *right, size_t limit) {
+  allow_nulls("strncmp", limit, left, right);
   return compare_texts(left, right, limit, strncmp);
 }
 
@@ -93,6 +106,7 @@ EXPORTED size_t __wrap_wcslen(const wchar_t *text) {
 }
 
 EXPORTED void *__wrap_memchr(const void *bytes, int value, size_t size) {
+  allow_nulls("memchr", size, bytes, "");
   void *found = memchr(bytes, value, size);
   check(bytes, found ? (size_t)(found - bytes) + 1 : size);
   compared(bytes, 0, &value, 1);
@@ -143,12 +157,14 @@ EXPORTED char *__wrap_strcat(char *to, const char *from) {
 }
 
 EXPORTED char *__wrap_strncpy(char *to, const char *from, size_t size) {
+  allow_nulls("strncpy", size, to, from);
   size_t length = text_length(from, size);
   __asan_memset(to + length, 0, size - length);
   return __asan_memcpy(to, from, length);
 }
 
 EXPORTED char *__wrap_strncat(char *to, const char *from, size_t limit) {
+  allow_nulls("strncat", limit, from, "");
   check(to, strlen(to) + text_length(from, limit) + 1);
   return strncat(to, from, limit);
 }
@@ -185,6 +201,7 @@ EXPORTED int __wrap_asprintf(char **to, const char *format, ...) {
 
 EXPORTED void __wrap_qsort(void *all, size_t count, size_t size,
                            int (*compare)(const void *, const void *)) {
+  allow_nulls("qsort", count, all, "");
   check(all, count * size);
   qsort(all, count, size, compare);
 }
@@ -195,8 +212,4 @@ EXPORTED void __wrap___assert_fail(void) {
 
 EXPORTED void __wrap_abort(void) {
   fail(ASSERTION, 0);
-}
-
-EXPORTED void __wrap_exit(UNUSED int status) {
-  fail(UNUSABLE, 0);
 }

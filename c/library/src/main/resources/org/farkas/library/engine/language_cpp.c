@@ -49,14 +49,6 @@ int checks_objects(void) {
   return 1;
 }
 
-/* The initialisers of variables get zero from the system. */
-EXPORTED long farkas_unexpected(void) {
-  if (run.active) {
-    fail(UNUSABLE, 0);
-  }
-  return 0;
-}
-
 /* A run initialises local statics again, so nothing is destroyed at the end. */
 EXPORTED int __cxa_atexit(void) {
   return 0;
@@ -99,11 +91,7 @@ EXPORTED long _ZNSt6chrono3_V212steady_clock3nowEv(void) {
   return steady_clock.nanoseconds;
 }
 
-/* The streams of the standard library keep their descriptors, so the messages take another. */
 __attribute__((constructor(101))) static void prepare_cpp(void) {
-  output_descriptor = dup(STDOUT_FILENO);
-  close(STDOUT_FILENO);
-  close(STDERR_FILENO);
   /* AddressSanitizer does not register the statics of inline functions and templates. */
   variables.all[variables.count++] = (struct variable){
       .start = __start_farkas_named, .size = __stop_farkas_named - __start_farkas_named};
@@ -129,6 +117,6 @@ void destroy_variables(void) {
     }
   }
   if (run_threads()) {
-    fail(UNUSABLE, 0);
+    discard(LOST_BY_TOO_LONG, "");
   }
 }

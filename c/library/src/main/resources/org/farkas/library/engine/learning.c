@@ -80,7 +80,7 @@ void count_modes(const struct step *step, int faults) {
   }
 }
 
-/* A pointer to one number points to an array if the call goes on after it. */
+/* A pointer to one number or object points to an array if the call goes on after it. */
 static void learn_array(const struct step *step) {
   FOR_PARAMETERS(step) {
     struct parameter *each = parameter_of(step, k);
@@ -89,6 +89,11 @@ static void learn_array(const struct step *step) {
       each->was_cell = 1;
       each->is_written = 1;
       each->role = DATA;
+    }
+    int size = each->role == VARIABLE ? (int)sizeof(void *) : library.types[each->type].size;
+    if ((each->role == OBJECT || each->role == VARIABLE) && call.passed[k] && !call.passed[k]->is_array
+        && (size_t)(run.address - call.values[k].pointer - size) < (size_t)size) {
+      each->is_array = 1;
     }
   }
 }
@@ -105,12 +110,12 @@ static void learn_bound(struct scenario *scenario) {
   struct step *step = &scenario->steps[at];
   FOR_PARAMETERS(step) {
     struct parameter *each = parameter_of(step, k);
-    if (has_bytes(step, k) && each->partner < 0
+    if (step->arguments[k].mode == VALUE && has_bytes(step, k) && each->partner < 0
         && (size_t)(run.address - call.values[k].pointer)
                <= (size_t)(farkas_lengths[k] + 1) * library.types[each->type].size) {
       buffer = k;
     }
-    if (each->role == NUMBER && each->domain == OPEN && each->bound_votes < BOUND_VOTES
+    if (each->role == NUMBER && !each->is_path && each->domain == OPEN && each->bound_votes < BOUND_VOTES
         && one_in(++found)) {
       number = k;
     }
@@ -154,11 +159,7 @@ void learn_from_fault(struct scenario *scenario) {
     }
   }
   if (fresh >= 0) {
-    struct entry *entry = pack(scenario);
-    entry->faults = 1;
-    entry->goals = share(sizeof(int));
-    entry->goals[0] = fresh;
-    add_entry(entry);
+    add_faulty_entry(scenario, fresh, 0);
   } else if (run.fault == BEYOND_ARGUMENT && one_in(8)) {
     learn_array(&scenario->steps[run.step]);
     learn_bound(scenario);

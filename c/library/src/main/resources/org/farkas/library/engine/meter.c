@@ -1,8 +1,11 @@
 #include "meter.h"
 
+#include <sys/syscall.h>
+
 #include "faults.h"
 #include "heap.h"
 #include "interceptors.h"
+#include "passing.h"
 #include "sanitizer.h"
 #include "shadow.h"
 #include "streams.h"
@@ -29,10 +32,22 @@ int is_in_test(void) {
   return test != 0;
 }
 
+void on_passed(UNUSED struct passed_fault *fault) {}
+
+/* PassedFault.java reads the lines. */
+static void print_passed(void) {
+  for (struct passed_fault *each = passed.all; each < passed.all + passed.count; each++) {
+    dprintf(output, "\n@passed %d %s %d %s() %u %s\n", test, passable_names[each->kind],
+            each->argument, each->function, each->where->line, each->where->file);
+  }
+  passed.count = 0;
+}
+
 /* FaultRun.java reads the line. */
 _Noreturn void end_with(enum fault kind, UNUSED const void *address, void **frames) {
   extern long farkas_callback_countdown __attribute__((weak));
   static const char *const names[] = {FAULTS(AS_NAME)};
+  print_passed();
   dprintf(output, "\n@fault %s %d", names[kind],
           &farkas_callback_countdown && farkas_callback_countdown);
   for (int i = 0; i < MAX_FRAMES; i++) {
@@ -72,6 +87,7 @@ EXPORTED void __farkas_test(int number) {
 
 EXPORTED void __farkas_flush(void *scope) {
   if (scope) {
+    print_passed();
     test = 0;
   }
   if (line_size > 0) {
@@ -97,15 +113,25 @@ EXPORTED void __farkas_step(unsigned slot) {
   }
 }
 
-/* Replaces the functions that the library may not call. LibraryTrial.java reads the line. */
-EXPORTED void farkas_report_unexpected(void) {
-  dprintf(output, "\n@unexpected %d\n", test);
-  abort();
+/* Stands for a function that no test may reach. LibraryTrial.java reads the line. */
+EXPORTED long farkas_refuse(const char *function) {
+  if (test) {
+    dprintf(output, "\n@unexpected %d %s\n", test, function);
+    abort();
+  }
+  return 0;
 }
 
-/* The stub of a C suite calls this, and a C++ library calls it directly. */
-EXPORTED __attribute__((weak)) int fclose(FILE *stream) {
-  return test ? close_stream(stream) : _IO_fclose(stream);
+/* A program, or a test that needs a process of its own, ends its process. */
+__attribute__((destructor)) static void end(void) {
+  print_passed();
+  __farkas_flush(0);
+}
+
+EXPORTED void _exit(int status) {
+  end();
+  syscall(SYS_exit_group, status);
+  __builtin_unreachable();
 }
 
 /* Tests and frameworks may redirect standard error. */

@@ -10,7 +10,7 @@
 /* Tells whether this thread is running a test. */
 int is_in_test(void);
 
-/* The suite calls this when a test returns. A test that ends its process loses its last slots. */
+/* The suite calls this when a test returns. */
 void __farkas_flush(void *scope);
 
 #endif

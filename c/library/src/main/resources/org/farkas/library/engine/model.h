@@ -5,7 +5,8 @@
 #include "base.h"
 
 enum {
-  MAX_PARAMETERS = 28, /* ApiOperation.java has the same limit. */
+  MAX_PARAMETERS = 40, /* ApiOperation.java has the same limit, and the next one. */
+  MAX_LISTED = 8, /* A step lists at most so many elements or words. */
   RESULT = MAX_PARAMETERS, /* The result is stored as the parameter with this index. */
   MAX_FIELDS = 16,
   KEPT_CALLS = 8, /* An operation remembers this many of its successful calls. */
@@ -29,8 +30,20 @@ enum {
   X(STREAM)
 // clang-format on
 #define DOMAINS(X) X(OPEN) X(CLOSED) X(FLAGS)
+// clang-format off
 #define PURPOSES(X) \
-  X(CALL) X(LITERAL) X(ZEROED) X(FIXTURE) X(FREE) X(FEED) X(FAIL_ALLOCATION) X(FAIL_CALLBACK)
+  X(CALL) \
+  X(LITERAL) \
+  X(ZEROED) \
+  X(ASSIGN) \
+  X(ARRAY) \
+  X(PROGRAM) \
+  X(FIXTURE) \
+  X(FREE) \
+  X(FEED) \
+  X(FAIL_ALLOCATION) \
+  X(FAIL_CALLBACK)
+// clang-format on
 
 /* A mode says how an argument is given. EngineProtocol.Mode explains them. */
 #define MODES(X) X(VALUE) X(NULL_VALUE) X(MADE) X(ITEM) X(IN_FILE) X(UNSET)
@@ -59,6 +72,8 @@ struct type {
   int is_class;
   int is_shown;
   int is_polymorphic;
+  int is_list; /* It is a pointer, so its objects are arrays of pointers. */
+  struct operation *array; /* This makes arrays of it. It may be NULL. */
   int field_count;
   struct field fields[MAX_FIELDS];
   int base_count;
@@ -84,6 +99,12 @@ struct parameter {
   int domain;
   int choice_count;
   long *choices;
+  int list_type; /* A variable can also take an array of this type, unless it is -1. */
+  /* StructMember.java explains these. */
+  int offset_bits;
+  int member_bits;
+  int union_number;
+  int alternative;
   /* The search learns the rest from runs. */
   unsigned tries[UNSET];
   unsigned faults[UNSET];
@@ -91,7 +112,8 @@ struct parameter {
   int destroys;
   int is_written;
   int was_cell;
-  int is_path;
+  int is_path; /* It is the path or the descriptor of a file. */
+  int is_array; /* The library has read beyond one object. */
   int bound; /* A number must not exceed the size of the buffer with this index. */
   int bound_votes;
 };
@@ -100,6 +122,7 @@ struct operation {
   int purpose;
   int wanted;
   int sets_up;
+  int is_variadic;
   int count;
   uint64_t topics; /* Each word of its name but the first has a bit. */
   /* These count the examined and the printed mismatches of values and of faults. */
@@ -121,6 +144,10 @@ struct operation {
   unsigned is_needed; /* A test fails without its call. */
   unsigned is_drafted; /* A worker is looking for such a test. */
   unsigned sees_changes; /* It has shown what another call has done. */
+  unsigned writes_texts; /* The library has changed a string in such an array. */
+  /* Most of its lost calls have the loss with this number. */
+  int loss;
+  int loss_votes;
   const struct step *successes[KEPT_CALLS];
   const struct entry *callers[KEPT_CALLS];
 };
@@ -147,6 +174,9 @@ struct settings {
   long deadline_millis;
   long millis_per_test;
   long compares;
+  long least_millis;
+  long rival_millis;
+  long has_folder;
 };
 
 extern struct library library;
@@ -160,6 +190,19 @@ static inline int is_a(int type, int base) {
     }
   }
   return type == base;
+}
+
+static inline int lists_elements(const struct operation *operation) {
+  return operation->purpose == ARRAY || operation->purpose == PROGRAM;
+}
+
+static inline int sets_members(const struct operation *operation) {
+  return operation->purpose >= LITERAL && operation->purpose <= ASSIGN;
+}
+
+/* Tells whether the engine does what the step says, without a thunk. */
+static inline int is_composite(const struct operation *operation) {
+  return sets_members(operation) || operation->purpose == ARRAY;
 }
 
 /* Tells whether at most one of twenty calls has changed any memory. */

@@ -150,7 +150,7 @@ static void take_witness(int number, struct entry *entry) {
 
 /* Runs the mutants that a test reaches. Its last run has its checks. */
 static void challenge(const struct scenario *scenario, struct entry *entry) {
-  int checks_leaks = heap.live_blocks == 0;
+  int checks_leaks = !keeps_blocks();
   if (!reach_mutants(scenario, 1)) {
     return;
   }

@@ -3,10 +3,12 @@
 #include "calls.h"
 #include "comparisons.h"
 #include "corpus.h"
+#include "lists.h"
 #include "model.h"
 #include "observations.h"
 #include "random.h"
 #include "run.h"
+#include "samples.h"
 #include "scenario.h"
 #include "shared.h"
 #include "values.h"
@@ -81,7 +83,7 @@ static text other_data(int type) {
   for (int i = 0, sizes = 0; i < entry->count; i++, step = next_packed(step)) {
     FOR_PARAMETERS(step) {
       int size = step->arguments[k].size;
-      if (has_bytes(step, k) && parameter_of(step, k)->type == type && is_drawn(&sizes, size)) {
+      if (has_bytes(step, k) && !step->arguments[k].sample && parameter_of(step, k)->type == type && is_drawn(&sizes, size)) {
         chosen = (text){step->arguments[k].bytes, size};
       }
     }
@@ -97,9 +99,9 @@ static int choose_argument(const struct scenario *scenario, int favoured_id, int
     const struct step *step = &scenario->steps[i];
     FOR_PARAMETERS(step) {
       int role = parameter_of(step, k)->role;
+      int size = step->arguments[k].sample ? WEIGHED_BYTES : step->arguments[k].size;
       int weight = role == NOTHING || role == LENGTH || role == END ? 0
-                   : has_bytes(step, k)
-                       ? DATA_WEIGHT + BYTE_WEIGHT * MIN(step->arguments[k].size, WEIGHED_BYTES)
+                   : has_bytes(step, k) ? DATA_WEIGHT + BYTE_WEIGHT * MIN(size, WEIGHED_BYTES)
                    : role == NUMBER ? NUMBER_WEIGHT
                                     : OTHER_WEIGHT;
       weight *=
@@ -122,10 +124,12 @@ static void change_argument(struct scenario *scenario) {
   struct step *step = &scenario->steps[at];
   struct step changed;
   struct parameter *parameter = parameter_of(step, k);
-  if (has_bytes(step, k) && !one_in(16)) {
-    change_data(&step->arguments[k], parameter,
-                one_in(2) ? other_data(parameter->type) : (text){0});
-  } else if (parameter->role == NUMBER && !one_in(6)) {
+  if (lists_elements(operation_of(step)) && one_in(has_bytes(step, k) ? 4 : 2)) {
+    change_list(scenario, at);
+  } else if (has_bytes(step, k) && !one_in(16)) {
+    text other = one_in(2) ? other_data(parameter->type) : (text){0};
+    (step->arguments[k].sample ? change_sample : change_data)(&step->arguments[k], parameter, other);
+  } else if (parameter->role == NUMBER && !parameter->is_path && !one_in(6)) {
     step->arguments[k].value = changed_number(parameter, step->arguments[k].value);
   } else {
     copy_step(&changed, step);
@@ -156,7 +160,7 @@ static void replace_call(struct scenario *scenario, int at) {
   copy_step(&old, &scenario->steps[at]);
   for (int tries = 0; tries < REPLACEMENT_TRIES; tries++) {
     struct step each = {.operation = below(library.operation_count), .times = old.times};
-    unsigned taken = 0;
+    uint64_t taken = 0;
     if (operation_of(&each)->purpose != CALL || each.operation == old.operation) {
       continue;
     }
@@ -177,17 +181,16 @@ static void replace_call(struct scenario *scenario, int at) {
             && is_allowed(to, given->value)) {
           each.arguments[k] = *given;
           each.arguments[k].size |= given->mode == MADE;
-          taken |= 1 << n;
+          taken |= 1ul << n;
         } else if (has_bytes(&old, n) && library.types[from->type].size == 1) {
-          each.arguments[k].mode = VALUE;
-          taken |= 1 << n;
-          splice_text(&each.arguments[k], &library.types[to->type], 0, 0,
-                      (text){given->bytes, given->size});
+          each.arguments[k].mode = given->mode;
+          taken |= 1ul << n;
+          splice_text(&each.arguments[k], &library.types[to->type], 0, 0, contents_of(given));
         }
       }
     }
-    if (__builtin_popcount(taken) > best) {
-      best = __builtin_popcount(taken);
+    if (__builtin_popcountl(taken) > best) {
+      best = __builtin_popcountl(taken);
       model = each;
     }
   }
@@ -202,7 +205,7 @@ static void split_call(struct scenario *scenario) {
   int k;
   int at = choose_argument(scenario, -1, &k);
   struct step first;
-  if (at < 0 || !has_bytes(&scenario->steps[at], k)) {
+  if (at < 0 || !has_bytes(&scenario->steps[at], k) || scenario->steps[at].arguments[k].sample) {
     return;
   }
   copy_step(&first, &scenario->steps[at]);

@@ -44,6 +44,9 @@ int fits(const struct operation *operation, const struct parameter *to,
       && object->used <= 1) {
     return 0;
   }
+  if (object->is_array) {
+    return !to->by_value && object->state == LIVE;
+  }
   if (to->role == VARIABLE) {
     return !object->of_test && (!*object->variable || is_readable(*object->variable));
   }

@@ -27,6 +27,7 @@ struct object {
   byte part;
   byte constant;
   byte of_test; /* The test owns its memory. */
+  int is_array; /* Then `used` counts its elements. */
   FILE *stream;
   void (*destructor)(void *); /* This ends the scope of an object of a class. */
   void *table; /* This is the virtual table that it had at first. */
@@ -95,6 +96,9 @@ static inline int takes_type(const struct operation *operation, const struct par
     case OBJECT:
       return is_a(from->type, to->type) && !(to->moves && from->is_reference);
     case VARIABLE:
+      if (from->by_value && from->type == to->list_type) {
+        return 1;
+      }
       return to->type == from->type && !is_buffer && !from->by_value && !from->is_reference
              && to->constant == from->constant;
     case ANY:

@@ -20,7 +20,9 @@
   X(CALLS, "CALLS") \
   X(DEVICE, "DEVICE") \
   X(THROWS, "THROWS") \
-  X(PRINTS, "PRINTS")
+  X(PRINTS, "PRINTS") \
+  X(HAS_FILE, "FILE") \
+  X(HAS_LONG_FILE, "LONG_FILE")
 // clang-format on
 #define AS_CHECK(constant, name) constant,
 
@@ -41,7 +43,7 @@ enum {
 };
 
 /* An observation that concerns no object has one of these parts. */
-enum { CALLS_PART = RESULT + 1, DEVICE_PART, PRINTS_PART };
+enum { CALLS_PART = RESULT + 1, DEVICE_PART, PRINTS_PART, FILE_PART };
 
 /* Each variation has its own layout of memory. */
 enum variation {

@@ -19,7 +19,7 @@ void print_fault(const struct scenario *scenario);
 /* Takes back a printed test. */
 void print_dropped(long order);
 
-/* Prints what the search has learnt. The statistics are a text for the log. */
+/* Prints the losses, and what the search has learnt. The statistics are a text for the log. */
 void print_summary(const char *statistics);
 
 #endif

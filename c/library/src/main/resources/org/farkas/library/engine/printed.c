@@ -1,32 +1,40 @@
 #include "printed.h"
 
+#include <fcntl.h>
+
+#include "descriptors.h"
+#include "files.h"
+#include "hash.h"
 #include "language.h"
 #include "model.h"
 #include "observations.h"
 #include "scenario.h"
 
-static struct {
-  unsigned streams; /* Each stream that has had text has a bit. */
+enum { BUFFER_BYTES = 1 << 14 };
+
+static struct printed {
   size_t size;
+  uint32_t sum;
   byte start[MAX_TEXT];
-} printed;
+} printed[STREAM_COUNT];
 
-static void take_printed(int stream, const char *text, size_t size) {
-  if (printed.size < MAX_TEXT) {
-    memcpy(printed.start + printed.size, text, MIN(size, MAX_TEXT - printed.size));
+void take_printed(int stream, const char *text, size_t size) {
+  struct printed *each = &printed[stream];
+  if (!observer.current) {
+    return;
   }
-  printed.streams |= 1 << stream;
-  printed.size += size;
+  if (each->size < MAX_TEXT) {
+    memcpy(each->start + each->size, text, MIN(size, MAX_TEXT - each->size));
+  }
+  each->sum = continued_checksum(each->size ? each->sum : FNV_OFFSET, (const byte *)text, size);
+  each->size += size;
 }
 
-static ssize_t write_printed(void *stream, const char *text, size_t size) {
-  take_printed((long)stream, text, size);
-  return size;
-}
-
-void redirect_output(void) {
-  stdout = fopencookie((void *)STDOUT, "w", (cookie_io_functions_t){.write = write_printed});
-  stderr = fopencookie((void *)STDERR, "w", (cookie_io_functions_t){.write = write_printed});
+void prepare_streams(void) {
+  static char buffers[2][BUFFER_BYTES];
+  setvbuf(stdout, buffers[STDOUT], _IOFBF, BUFFER_BYTES);
+  setvbuf(stderr, buffers[STDERR], _IOFBF, BUFFER_BYTES);
+  clearerr(stdin);
   farkas_reset_streams(take_printed);
 }
 
@@ -39,25 +47,54 @@ void forget_printed(void) {
   fflush(stdout);
   fflush(stderr);
   farkas_reset_streams(take_printed);
-  printed.streams = 0;
-  printed.size = 0;
+  for (int i = 0; i < STREAM_COUNT; i++) {
+    printed[i].size = 0;
+  }
+}
+
+/* Returns the stream that has had text, or -1 unless there is exactly one. */
+static int only_stream(void) {
+  int count = 0;
+  int found = 0;
+  for (int i = 0; i < STREAM_COUNT; i++) {
+    count += printed[i].size > 0;
+    found = printed[i].size > 0 ? i : found;
+  }
+  return count == 1 ? found : -1;
 }
 
 void observe_printed(const struct step *step) {
   fflush(stdout);
   fflush(stderr);
-  size_t size = MIN(printed.size, MAX_TEXT);
-  const byte *slash = memchr(printed.start, '/', size);
-  if (slash) {
-    size = slash - printed.start;
-  }
-  const byte *line_end = size < printed.size ? memrchr(printed.start, '\n', size) : 0;
-  if (line_end) {
-    size = line_end + 1 - printed.start;
-  }
-  if (size == 0 || __builtin_popcount(printed.streams) != 1) {
+  int stream = only_stream();
+  if (stream < 0) {
     return;
   }
-  observe(step->id, PRINTS_PART, WHOLE, PRINTS,
-          2 * __builtin_ctz(printed.streams) + (size < printed.size), printed.start, size);
+  const struct printed *all = &printed[stream];
+  size_t size = MIN(all->size, MAX_TEXT);
+  const byte *slash = memchr(all->start, '/', size);
+  if (slash) {
+    size = slash - all->start;
+  }
+  const byte *line_end = size < all->size ? memrchr(all->start, '\n', size) : 0;
+  if (line_end) {
+    size = line_end + 1 - all->start;
+  }
+  if (size > 0) {
+    observe(step->id, PRINTS_PART, WHOLE, PRINTS, 2 * stream + (size < all->size), all->start, size);
+  }
+}
+
+void give_standard_input(const char *path) {
+  redirect_stream(open(path, O_RDONLY), STDIN_FILENO);
+}
+
+void observe_program_output(int id) {
+  for (int i = STDOUT; i <= STDERR && observer.current; i++) {
+    if (i == STDOUT || printed[i].size > 0) {
+      observe_file(id, WHOLE - 1 - i, i == STDOUT ? "stdout" : "stderr",
+                   (text){printed[i].start, MIN(printed[i].size, MAX_TEXT)}, printed[i].size,
+                   printed[i].sum);
+    }
+  }
 }

@@ -1,6 +1,8 @@
 #include "results.h"
 
 #include "arguments.h"
+#include "composite.h"
+#include "descriptors.h"
 #include "feedback.h"
 #include "heap.h"
 #include "items.h"
@@ -40,7 +42,7 @@ void update_objects(struct step *step, word result, int failed, int freed) {
     if (object && parameter->moves) {
       object->state = CONSUMED;
     }
-    if (!object || parameter->by_value || library.types[object->type].is_class
+    if (!object || parameter->by_value || (object->is_array && parameter->role == VARIABLE) || library.types[object->type].is_class
         || (parameter->constant && parameter->role != VARIABLE)) {
       continue;
     }
@@ -99,6 +101,9 @@ void take_result(struct step *step, word result, int same) {
       if (returned->by_value && library.types[made->type].is_class) {
         made->destructor = farkas_extra.destructor;
       }
+      if (operation_of(step)->purpose == ARRAY) {
+        measure_array(step, made);
+      }
       if (observer.current && operation_of(step)->purpose != CALL) {
         observe_object(made, 1);
       }
@@ -112,7 +117,9 @@ void take_result(struct step *step, word result, int same) {
         }
       }
     }
-  } else if (observer.current && same && (returned->role == NUMBER || returned->role == REAL)) {
+  } else if (observer.current && same
+             && (returned->role == REAL
+                 || (returned->role == NUMBER && !is_open_descriptor(result.number)))) {
     observe(step->id, RESULT, WHOLE, returned->role == REAL ? IS_REAL : IS_NUMBER, result.number, 0,
             0);
   }

@@ -3,6 +3,7 @@
 #include "allocations.h"
 #include "arguments.h"
 #include "comparisons.h"
+#include "composite.h"
 #include "faults.h"
 #include "feedback.h"
 #include "files.h"
@@ -13,14 +14,19 @@
 #include "objects.h"
 #include "observations.h"
 #include "printed.h"
+#include "program.h"
 #include "purity.h"
 #include "results.h"
 #include "sanitizer.h"
 #include "scenario.h"
 #include "shadow.h"
 #include "shared.h"
+#include "streams.h"
 #include "switches.h"
+#include "system.h"
+#include "system_state.h"
 #include "thunks.h"
+#include "tolerance.h"
 #include "workers.h"
 
 enum { PAINTED_STACK_BYTES = 24 << 10 };
@@ -48,6 +54,9 @@ int idle_step = NO_STEP;
 
 /* The fakes log their calls only while this is set. */
 EXPORTED int farkas_observing;
+
+/* A variadic function gets this after its last argument. No test can rely on it. */
+EXPORTED long farkas_surplus;
 
 void save_initial_state(void) {
   keep_heap();
@@ -96,8 +105,14 @@ static int call_thunk(struct step *step, word *result) {
     feedback.started_calls++;
     farkas_extra.thrown = 0;
     farkas_extra.is_empty = 0;
-    const thunk *thunks = farkas_mutating ? language.mutated_thunks : farkas_thunks;
-    thunks[step->operation](call.values, result);
+    if (is_composite(operation_of(step)) && !language.is_cpp) {
+      result->pointer = make_composite(step);
+    } else if (operation_of(step)->purpose == PROGRAM) {
+      result->number = run_program(step);
+    } else {
+      const thunk *thunks = farkas_mutating ? language.mutated_thunks : farkas_thunks;
+      thunks[step->operation](call.values, result);
+    }
     if (farkas_extra.thrown && step->times > 1) {
       fail(UNUSABLE, 0);
     }
@@ -127,8 +142,12 @@ static void run_step(struct step *step) {
   feedback.current_id = step->id;
   feedback.current_operation = step->operation;
   feedback.notes_wanted = operation->wanted;
+  int is_built = is_composite(operation) && !language.is_cpp;
+  if (is_built) {
+    settle_composite(step);
+  }
   make_arguments(step);
-  if (returned->by_value && !library.types[returned->type].is_class) {
+  if (returned->by_value && !is_built && !library.types[returned->type].is_class) {
     result.pointer = allocate(library.types[returned->type].size, STRUCTURE_ALIGNMENT, 1);
   }
   int prints = observer.current && only_prints(step);
@@ -139,7 +158,7 @@ static void run_step(struct step *step) {
   if (prints && !farkas_extra.thrown) {
     observe_printed(step);
   }
-  int failed = farkas_extra.thrown
+  int failed = farkas_extra.thrown || (operation->purpose == PROGRAM && result.number != 0)
                || (returned->role == NUMBER ? returned->is_signed && result.number < 0
                                             : returned->role == OBJECT && !result.pointer);
   if (layout.descends) {
@@ -167,8 +186,9 @@ static void run_step(struct step *step) {
     for (int i = 0; i < pool.count; i++) {
       observe_object(&pool.objects[i], step->releases || operation->sets_up);
     }
+    observe_files(step->id);
     const char *calls = farkas_calls();
-    if (*calls) {
+    if (*calls && !has_run_program()) {
       observe(step->id, CALLS_PART, WHOLE, CALLS, 0, (byte *)calls, strlen(calls));
     }
   }
@@ -177,7 +197,12 @@ static void run_step(struct step *step) {
 static void end_scope(void) {
   for (struct object *each = pool.objects; each < pool.objects + pool.count; each++) {
     each->was_usable = each->state == LIVE && is_alive(each);
+    /* The test would close it again. */
+    if (each->stream && !is_open_stream(each->stream)) {
+      discard(LOST_BY_MISUSE, "");
+    }
   }
+  check_listed_texts();
   destroy_variables();
 }
 
@@ -186,12 +211,13 @@ static void reset(enum variation variation) {
   for (int i = 0; i < run.touched_count; i++) {
     feedback.counts[feedback.touched[i]] = 0;
   }
-  for (int i = 0; i < pool.count; i++) {
-    if (pool.objects[i].stream) {
-      fclose(pool.objects[i].stream);
-    }
-  }
-  reset_files();
+  reset_system_state(variation != QUICK || run.fault == UNUSABLE || has_run_program());
+  reset_system();
+  reset_program();
+  reset_composites();
+  passed.count = 0;
+  discarded.cause = LOST_BY_LIMIT;
+  *discarded.detail = 0;
   memset(&run, 0, sizeof run);
   for (struct variable *each = variables.all; each < variables.all + variables.count; each++) {
     if (each->of_mutants && !was_mutating) {
@@ -209,6 +235,7 @@ static void reset(enum variation variation) {
   purity.static_depth = 0;
   purity.known_variables = purity.initial_variables;
   layout = layouts[variation];
+  farkas_surplus = layout.descends ? -1 : layout.spacing + 1;
   heap.used = MALLOC_ALIGNMENT * heap.address_shift;
   observer.current = variation == QUICK ? 0 : &observer.by_variation[variation];
   farkas_observing = variation != QUICK;
@@ -228,7 +255,7 @@ int execute(struct scenario *scenario, enum variation variation) {
     run.active = 1;
     while (run.step < scenario->count) {
       struct step *step = &scenario->steps[run.step];
-      if (find_objects(step)) {
+      if (fits_program(scenario, run.step) && find_objects(step)) {
         run_step(step);
         run.step++;
       } else {
@@ -236,13 +263,17 @@ int execute(struct scenario *scenario, enum variation variation) {
       }
     }
     end_scope();
-    long device = observer.current ? farkas_device_checksum() : 0;
+    long device = observer.current && !has_run_program() ? farkas_device_checksum() : 0;
     if (device) {
       run.step--;
       observe(0, DEVICE_PART, WHOLE, DEVICE, device, 0, 0);
     }
   }
   run.active = 0;
+  feedback.work_limit -= run.granted_work;
+  if (passed.count > 0 && !run.fault) {
+    judge_passed_faults();
+  }
   run.work +=
       WORK_PER_RUN + heap.used / (observer.current ? PAINTED_BYTES_PER_WORK : RESET_BYTES_PER_WORK)
       + WORK_PER_BLOCK * (heap.block_count - heap.first_block) + (run.fault ? WORK_PER_FAULT : 0);

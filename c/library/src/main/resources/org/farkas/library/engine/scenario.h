@@ -19,7 +19,8 @@ struct argument {
   /* The step with this id has made the object, as this parameter or RESULT. */
   byte from;
   byte part;
-  int size;
+  unsigned short size;
+  short sample; /* If this is not 0, the bytes are edits of the file with this number. */
   long value; /* For data, it is the least number of elements. For a stream, it means writing. */
   const byte *bytes;
 };
@@ -112,8 +113,8 @@ static inline int body_size(const struct scenario *scenario) {
 /* Tells whether an argument has data of its own. */
 static inline int has_bytes(const struct step *step, int k) {
   int role = parameter_of(step, k)->role;
-  return (role == DATA || role == ANY || role == STREAM)
-         && (step->arguments[k].mode == VALUE || step->arguments[k].mode == IN_FILE);
+  return step->arguments[k].mode == IN_FILE
+         || (step->arguments[k].mode == VALUE && (role == DATA || role == ANY || role == STREAM));
 }
 
 /* Returns an argument that takes the object which a step has made. */

@@ -16,6 +16,7 @@ enum {
   GOALS_PER_TEST = 4, /* This estimates the number of tests while the search runs. */
   MIN_RUNS_PER_PICK = 8,
   SEEDS_PER_OPERATION = 6,
+  LIBRARY_WORTH = 8, /* A slot is worth this many that only a direct test reaches. */
   STALL_GOALS = 200, /* Progress means one more goal for each this many. */
 };
 
@@ -91,11 +92,36 @@ static void try_seeds(void) {
     scenario.count = 0;
     if (next >= rounds) {
       make_seed(&scenario, next - rounds);
-    } else if (library.operations[next % library.operation_count].purpose == CALL) {
+    } else if (library.operations[next % library.operation_count].purpose == CALL
+               || library.operations[next % library.operation_count].purpose == PROGRAM) {
       add_call(&scenario, 0, next % library.operation_count, 0, 0);
     }
     consider(&scenario);
   }
+}
+
+static int count_open_slots(void) {
+  int count = 0;
+  for (int i = 0; i < library.slot_count; i++) {
+    count += library.wanted[i] && !corpus.cheapest[i];
+  }
+  return count;
+}
+
+/*
+ * The direct searches could have the remaining time for the open slots. This search keeps the time
+ * while its yield in the last third promises more.
+ */
+static int yields_too_little(long now) {
+  int moment = MIN(now * MOMENTS / settings.search_millis, MOMENTS - 1);
+  while (shared->moment_count <= moment) {
+    int open = count_open_slots();
+    shared->open_slots[MIN(NEXT(shared->moment_count), MOMENTS - 1)] = open;
+  }
+  long open = shared->open_slots[moment];
+  long gained = shared->open_slots[moment * 2 / 3] - open;
+  return now > settings.least_millis
+         && gained * LIBRARY_WORTH * (settings.rival_millis - now) < open * now / 3;
 }
 
 /* The search has stalled when the last part of its time has added less than one goal in 200. */
@@ -108,8 +134,12 @@ static int has_ended(void) {
     shared->last_gain = now;
     shared->reached_at_gain = shared->reached;
   }
-  return now >= shortened(settings.search_millis, shared->reached / GOALS_PER_TEST)
-         || now - shared->last_gain > settings.patience_millis + shared->last_gain / 3;
+  if (now - shared->last_gain > settings.patience_millis + shared->last_gain / 3) {
+    return 1;
+  }
+  shared->is_unfinished |= yields_too_little(now)
+                           || now >= shortened(settings.search_millis, shared->reached / GOALS_PER_TEST);
+  return shared->is_unfinished;
 }
 
 void search(void) {

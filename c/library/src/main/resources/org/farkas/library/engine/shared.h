@@ -9,6 +9,9 @@
 
 enum { MAX_ENTRIES = 1 << 17, MAX_FAULTS = 64, MAX_OUTPUTS = 256 };
 
+/* The time of the search has this many equal parts. */
+enum { MOMENTS = 96 };
+
 /* The arena lies far from the heap, and has no shadow memory. Only its used pages cost memory. */
 #define ARENA ((byte *)0x510000000000)
 #define ARENA_BYTES (768l << 20)
@@ -25,6 +28,10 @@ struct shared {
   /* These are the times of the last progress, and of an early end. */
   long last_gain;
   long end;
+  int is_unfinished; /* The search has ended for its time, and has not stalled. */
+  /* Each moment so far has had this many wanted slots without an entry. */
+  int moment_count;
+  int open_slots[MOMENTS];
 
   /* These counters are mostly for the statistics. */
   long runs;

@@ -82,7 +82,15 @@ void shrink_data(struct scenario *scenario, int at, int k, int fraction) {
   struct argument *now = &scenario->steps[at].arguments[k];
   const struct parameter *parameter = parameter_of(&scenario->steps[at], k);
   int width = library.types[parameter->type].size, least = 3 * width;
-  if (!is_input(parameter) && now->size) try_argument(scenario, at, k, (struct argument){.value = MAX(now->value, now->size / width)});
+  if (now->sample) {
+    for (int i = edit_count(now) - 1; i >= 0; i--) {
+      struct argument fewer = *now;
+      remove_edit(&fewer, i);
+      try_argument(scenario, at, k, fewer);
+    }
+    return;
+  }
+  if (!is_input(parameter) && now->size && now->mode == VALUE) try_argument(scenario, at, k, (struct argument){.value = MAX(now->value, now->size / width)});
   if (now->value > 64 || parameter->constant) {
     for (int size = parameter->constant ? 0 : 64; size < now->value && !try_value(scenario, at, k, size);) size = MAX(2 * size, 16);
   }
@@ -100,7 +108,7 @@ static int is_printable(byte each) { return (each >= ' ' && each < 127) || each 
 static void make_printable(struct scenario *scenario, int at, int k) {
   struct argument *now = &scenario->steps[at].arguments[k];
   const struct type *type = &library.types[parameter_of(&scenario->steps[at], k)->type];
-  for (int i = 0; i < now->size && (type->size == 1 || type->is_text) && may_shrink(); i += type->size) {
+  for (int i = 0; i < now->size && !now->sample && (type->size == 1 || type->is_text) && may_shrink(); i += type->size) {
     if (is_printable(now->bytes[i])) continue;
     struct argument plain = *now;
     splice(&plain, i, type->size, &(long){'a' + i / type->size % 26}, type->size);
@@ -110,10 +118,11 @@ static void make_printable(struct scenario *scenario, int at, int k) {
 
 /* A text whose characters do not matter becomes a word, in all places that have it. */
 static int use_word(struct scenario *scenario, int at, int k) {
-  static const char *const plain[] = {"alpha", "beta", "gamma", "delta", "omega", "sigma", "kappa"};
+  static const char *const plain[] = {"alpha", "beta", "gamma", "delta", "omega", "sigma", "kappa", "a"};
   const struct argument old = scenario->steps[at].arguments[k];
   const struct parameter *parameter = parameter_of(&scenario->steps[at], k);
-  const char *word = plain[(2 * at + k) % COUNT(plain)];
+  /* A finding shows the least input. */
+  const char *word = plain[tolerance.examined ? COUNT(plain) - 1 : (2 * at + k) % (COUNT(plain) - 1)];
   if (parameter->type != TEXT_TYPE || !is_input(parameter) || old.value) return 0;
   for (int i = 0; i < COUNT(plain); i++) {
     if (old.bytes == (byte *)plain[i]) return 1;
@@ -122,8 +131,8 @@ static int use_word(struct scenario *scenario, int at, int k) {
   for (struct step *step = draft.steps; step < draft.steps + draft.count; step++) {
     for (int i = 0; i < operation_of(step)->count; i++) {
       struct argument *each = &step->arguments[i];
-      int is_same = old.size ? each->size == old.size && has_bytes(step, i) && !memcmp(each->bytes, old.bytes, old.size) : each == &draft.steps[at].arguments[k];
-      if (is_same && parameter_of(step, i)->type == TEXT_TYPE) each->bytes = (byte *)word, each->size = strlen(word);
+      int is_same = old.size && !old.sample ? each->size == old.size && has_bytes(step, i) && !memcmp(each->bytes, old.bytes, old.size) : each == &draft.steps[at].arguments[k];
+      if (is_same && parameter_of(step, i)->type == TEXT_TYPE) each->bytes = (byte *)word, each->size = strlen(word), each->sample = 0;
     }
   }
   if (!may_shrink() || !still_holds(&draft) || draft.count != scenario->count) return 0;
@@ -147,7 +156,7 @@ static void shrink_number(struct scenario *scenario, int at, int k) {
 
 void shrink_numbers(struct scenario *scenario, int at) {
   FOR_PARAMETERS(&scenario->steps[at]) {
-    if (parameter_of(&scenario->steps[at], k)->role == NUMBER && !try_value(scenario, at, k, 0) && labs(scenario->steps[at].arguments[k].value) > 1024) {
+    if (parameter_of(&scenario->steps[at], k)->role == NUMBER && !has_bytes(&scenario->steps[at], k) && !try_value(scenario, at, k, 0) && labs(scenario->steps[at].arguments[k].value) > 1024) {
       shrink_number(scenario, at, k);
     }
   }
@@ -157,10 +166,12 @@ static void shrink_arguments(struct scenario *scenario, int at) {
   struct step *step = &scenario->steps[at];
   FOR_PARAMETERS(step) {
     const struct parameter *parameter = parameter_of(step, k);
-    int role = parameter->role, is_member = operation_of(step)->purpose == LITERAL, mode = step->arguments[k].mode;
+    int role = parameter->role, is_member = sets_members(operation_of(step)), mode = step->arguments[k].mode;
     if (mode == NULL_VALUE || role == LENGTH || role == END) continue;
+    if (lists_elements(operation_of(step)) && role >= DATA && try_argument(scenario, at, k, (struct argument){NULL_VALUE})) continue;
+    if (mode == IN_FILE && role == NUMBER && (shrink_data(scenario, at, k, MAX_DATA), make_printable(scenario, at, k), 1)) continue;
     if (is_member && role >= DATA && !parameter->by_value && try_argument(scenario, at, k, (struct argument){NULL_VALUE})) continue;
-    if ((role == CELL || (is_member && role <= REAL)) && try_value(scenario, at, k, 0)) continue;
+    if ((role == CELL || (is_composite(operation_of(step)) && role <= REAL)) && try_value(scenario, at, k, 0)) continue;
     if (role == ANY && mode != ITEM && try_argument(scenario, at, k, (struct argument){ITEM, .value = 1 + at})) continue;
     if (is_free_number(parameter)) shrink_number(scenario, at, k);
     if (role == DATA && mode == MADE && parameter->constant && parameter->type == TEXT_TYPE) try_argument(scenario, at, k, (struct argument){.size = 1, .bytes = (byte *)"a"});

@@ -13,24 +13,54 @@ int scan_as_c89(FILE *, const char *, va_list) __asm__("vfscanf");
 int scan_as_c99(FILE *, const char *, va_list) __asm__("__isoc99_vfscanf");
 int scan_as_c23(FILE *, const char *, va_list) __asm__("__isoc23_vfscanf") __attribute__((weak));
 
+/* These are bits of the flags of a stream in glibc. */
+enum { STREAM_MAGIC = 0xfbad, HAS_FILE_BUFFER = 0x2000, NO_READS_OR_WRITES = 0xc };
+
+enum { MAX_CLOSED = 64 };
+
+static struct {
+  int count;
+  FILE *all[MAX_CLOSED];
+} closed;
+
+int is_open_stream(const FILE *stream) {
+  return (!in_heap(stream) || is_valid(stream)) && (unsigned)stream->_flags >> 16 == STREAM_MAGIC
+         && (stream->_flags & NO_READS_OR_WRITES) != NO_READS_OR_WRITES;
+}
+
 /* Ends the run unless the stream is open. */
 static FILE *open_stream(FILE *stream) {
-  for (FILE *each = _IO_iter_begin(); each; each = each->_chain) {
-    if (each == stream) {
-      return stream;
+  if (!stream || !is_open_stream(stream)) {
+    fail(stream ? UNDEFINED : NULL_POINTER, 0);
+  }
+  return stream;
+}
+
+/* The stream keeps its memory, so that no later one gets its address and hides a stale pointer. */
+EXPORTED int __wrap_fclose(FILE *stream) {
+  if (in_heap(open_stream(stream)) || !(stream->_flags & HAS_FILE_BUFFER)
+      || closed.count == MAX_CLOSED || stream == stdin || stream == stdout || stream == stderr) {
+    return fclose(stream);
+  }
+  closed.all[closed.count++] = stream;
+  return _IO_file_close_it(stream);
+}
+
+void free_all_streams(void) {
+  for (FILE *each = _IO_iter_begin(), *next; each; each = next) {
+    next = each->_chain;
+    if (each != stdin && each != stdout && each != stderr) {
+      fclose(each);
     }
   }
-  fail(stream ? UNDEFINED : NULL_POINTER, 0);
+  while (closed.count > 0) {
+    free(closed.all[--closed.count]);
+  }
 }
 
-int close_stream(FILE *stream) {
-  return _IO_file_close_it(open_stream(stream));
-}
-
-/* C requires a valid pointer even for no bytes. */
 static void check_buffer(const void *start, size_t size) {
-  if ((const byte *)start < __executable_start) {
-    fail(size ? NULL_POINTER : UNDEFINED, 0);
+  if ((const byte *)start < __executable_start && size > 0) {
+    fail(NULL_POINTER, 0);
   }
   check(start, size);
 }

@@ -4,12 +4,9 @@
 
 #include "base.h"
 
-/* This is the fclose of glibc, which the engine may have replaced. */
-int _IO_fclose(FILE *stream);
+int is_open_stream(const FILE *stream);
 
-/*
- * The stream keeps its memory, so that no later stream gets its address and hides a stale pointer.
- */
-int close_stream(FILE *stream);
+/* Closes and frees all streams but the standard ones. */
+void free_all_streams(void);
 
 #endif

@@ -75,7 +75,7 @@ int fails_expected(int passes, int checks_leaks) {
            || (language.suite_checks_leaks && checks_leaks && leaked_blocks() > 0);
   }
   return run.fault != OUT_OF_BOUNDS && run.fault != USE_AFTER_FREE && run.fault != BEYOND_ARGUMENT
-         && run.fault != UNDEFINED;
+         && run.fault != UNDEFINED && run.fault != PASSED;
 }
 
 /*

@@ -309,6 +309,7 @@ static int still_faults(struct scenario *scenario) {
 static void polish_fault(int index) {
   static struct scenario scenario;
   if (!(wanted_place = shared->faults[index].place)) return;
+  tolerance.examined = wanted_place;
   unpack(&scenario, shared->faults[index].entry);
   still_holds = still_faults, shrink_limit = worker.unshared_work + 4 * WORK_PER_PICK;
   shrink_steps(&scenario);
@@ -327,6 +328,6 @@ static void polish(void) {
   for (int next; (next = NEXT(shared->next_test)) < test_count + MAX_FAULTS && getppid() == parent;) {
     long left = MAX(polish_end - now_millis(), 0) * settings.workers * WORK_PER_MILLI;
     if (next < test_count) current = &tests[next], polish_test(left / (test_count - next) * 2);
-    else polish_fault(next - test_count);
+    else polish_fault(next - test_count), tolerance.examined = 0;
   }
 }

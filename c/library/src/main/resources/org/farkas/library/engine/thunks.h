@@ -20,7 +20,7 @@ struct thunk_extra {
   const char *text;
 };
 
-enum { MAX_LENGTHS = 32, LOG_BYTES = 240 };
+enum { MAX_LENGTHS = 48, LOG_BYTES = 240 };
 
 extern struct thunk_extra farkas_extra;
 

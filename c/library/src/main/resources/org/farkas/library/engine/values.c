@@ -3,6 +3,7 @@
 #include "input.h"
 #include "model.h"
 #include "random.h"
+#include "samples.h"
 #include "scenario.h"
 #include "shared.h"
 #include "thunks.h"
@@ -10,6 +11,7 @@
 enum {
   INPUT_TRIES = 500, /* A buffer that so many calls have not written is an input. */
   MAX_DIGITS = 24,
+  MANY_OCCURRENCES = 128,
 };
 
 static int is_real(const struct parameter *parameter) {
@@ -136,7 +138,7 @@ text new_sample(void) {
 text new_text(void) {
   static const char *const plain[] = {
       "a",   "b",  "abc",          "key",
-      "a/b", "42", "hello, world", "The quick brown fox jumps over the lazy dog"};
+      "a/b", ".", "42", "hello, world", "The quick brown fox jumps over the lazy dog"};
   const text *output = shared->outputs[below(MIN(shared->output_count, COUNT(shared->outputs)))];
   if (output && one_in(6)) {
     return *output;
@@ -195,7 +197,7 @@ void change_data(struct argument *argument, const struct parameter *parameter, t
   int at = below(count + 1);
   int few = 1 + below(1 + below(12));
   byte character;
-  if (one_in(parameter->constant ? 30 : count ? 6 : 1) && !one_in(8)) {
+  if (argument->mode != IN_FILE && one_in(parameter->constant ? 30 : count ? 6 : 1) && !one_in(8)) {
     argument->value = one_in(3) ? argument->value + below(9) - 4 : one_in(6) ? 0 : new_capacity();
     return;
   }
@@ -253,16 +255,26 @@ void change_data(struct argument *argument, const struct parameter *parameter, t
 /* Replaces a random occurrence. Returns whether there is one. */
 static int replace_bytes(struct argument *argument, int width, const void *old, int size,
                          const void *fresh, int fresh_size) {
+    text all = contents_of(argument);
   int found = 0;
   int chosen = 0;
-  for (int at = 0; at + size <= argument->size; at += width) {
-    if ((size == 0
-         || (argument->bytes[at] == *(byte *)old && !memcmp(argument->bytes + at, old, size)))
-        && one_in(++found)) {
+  for (int at = 0; at + size <= all.size; at += width) {
+    const byte *next = size ? memchr(all.bytes + at, *(byte *)old, all.size - size + 1 - at) : 0;
+    if (size && !next) {
+      break;
+    }
+    at = size ? (next - all.bytes + width - 1) / width * width : at;
+    if (at + size <= all.size && !memcmp(all.bytes + at, old, size) && one_in(++found)) {
       chosen = at;
     }
+    /* Most of a long sample is data that the library does not compare. */
+    if (found > MANY_OCCURRENCES && one_in(MANY_OCCURRENCES)) {
+      break;
+    }
   }
-  if (found) {
+  if (found && argument->sample) {
+    add_edit(argument, chosen, size, fresh, fresh_size);
+  } else if (found) {
     splice(argument, chosen, one_in(4) ? 0 : size, fresh, fresh_size);
   }
   return found;
@@ -278,7 +290,7 @@ static int replace_number_in_data(struct argument *argument, const struct type *
   if (type->is_real) {
     return 0;
   }
-  if (old == MAX(argument->size / type->size, argument->value) && fresh > 0 && fresh < MAX_CAPACITY
+  if (!argument->sample && old == MAX(argument->size / type->size, argument->value) && fresh > 0 && fresh < MAX_CAPACITY
       && one_in(2)) {
     argument->value = fresh;
     argument->size = MIN(argument->size, fresh * type->size);
@@ -290,7 +302,7 @@ static int replace_number_in_data(struct argument *argument, const struct type *
   if (size > 1 && replace_bytes(argument, type->size, swapped, size, swapped + 1, size)) {
     return 1;
   }
-  if (old <= 0 && size == type->size) {
+  if (old <= 0 && size == type->size && !argument->sample) {
     splice(argument, argument->size, 0, &fresh, size);
     return 1;
   }

@@ -1,9 +1,11 @@
 #include "workers.h"
 
 #include "feedback.h"
+#include "files.h"
 #include "model.h"
 #include "random.h"
 #include "shared.h"
+#include "system_state.h"
 
 #include <sys/wait.h>
 #include <time.h>
@@ -28,6 +30,8 @@ int on_all_workers(void (*work)(void)) {
         worker.stuck_seconds = settings.counted ? COUNTED_STUCK_SECONDS : STUCK_SECONDS;
         alarm(worker.stuck_seconds);
         catch_faults();
+        prepare_worker_folders();
+        save_system_state();
         work();
         _exit(0);
       }

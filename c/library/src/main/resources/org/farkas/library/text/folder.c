@@ -1,6 +1,9 @@
 /* The root of the project. The sandbox of Farkas gives real files to a suite that defines this. */
+#ifndef FARKAS_PROJECT
+#define FARKAS_PROJECT PROJECT_PATH
+#endif
 extern const char farkas_project[];
-const char farkas_project[] = PROJECT_PATH;
+const char farkas_project[] = FARKAS_PROJECT;
 
 extern int farkas_open_at(int folder, const char *path, int flags, ...) __asm__("openat");
 extern int farkas_make_folder(const char *path, unsigned mode) __asm__("mkdir");

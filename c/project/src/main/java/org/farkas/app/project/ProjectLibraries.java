@@ -40,7 +40,7 @@ final class ProjectLibraries {
     Optional<LibraryAttempt> attempt =
         Optional.of(project)
             .filter(_ -> wishes.mode() == LibraryOptions.Mode.AUTO && options.writesSuites())
-            .map(it -> LibraryAttempt.of(it, wishes.fixtures() + " " + options.askedMillis()))
+            .map(it -> LibraryAttempt.of(it, wishes.fixtures() + " " + wishes.tolerated() + " " + options.askedMillis()))
             .filter(it -> !it.wasMade());
     boolean wanted =
         attempt.isPresent() || (wishes.mode() == LibraryOptions.Mode.ON && options.writesSuites());

@@ -1,5 +1,8 @@
 package org.farkas.upgrade.c;
 
+import java.util.Map;
+import java.util.TreeMap;
+import org.farkas.base.json.RecordJson;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -8,7 +11,7 @@ import java.util.regex.Pattern;
 import org.farkas.app.committed.RecordFile;
 import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.ProjectFiles;
-import org.farkas.job.project.ProjectLayout;
+import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.upgrade.OldFolder;
 import org.farkas.upgrade.Step;
 import org.jspecify.annotations.NullMarked;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class RecordsWithoutStubs implements Step {
-  private static final String MEMBER = "stubs";
+  
   private static final Pattern ALIAS =
       Pattern.compile("(?m)^__asm__\\(\"(\\w+) = (farkas_system_\\w+)\"\\);");
 
@@ -29,19 +32,19 @@ final class RecordsWithoutStubs implements Step {
   }
 
   private static List<StoredLibrary> old(Path out) {
-    return StoredLibrary.in(out).stream().filter(it -> !it.record().header().has(MEMBER)).toList();
+    return StoredLibrary.in(out).stream().filter(it -> !it.record().header().has(StoredLibrary.TERMS)).toList();
   }
 
   @Override
   public void convert(OldFolder folder) {
     for (StoredLibrary each : old(folder.out())) {
-      ObjectNode stubs = each.record().header().putObject(MEMBER);
+      Map<String, String> stubs = new TreeMap<>();
       Path header = folder.out().resolve(ProjectLayout.TESTS + "/stubs_" + each.unit() + ".h");
       ALIAS
           .matcher(ProjectFiles.text(header, StandardCharsets.ISO_8859_1))
           .results()
           .forEach(it -> stubs.put(it.group(1), it.group(2)));
-      each.record().header().putArray("tolerated");
+      each.record().header().set(StoredLibrary.TERMS, RecordJson.node(new StoredLibrary.Terms(stubs, List.of(), Map.of())));
       folder.store(
           folder.out().resolve(RecordFile.path(each.unit())), RecordFile.text(each.record()));
     }

@@ -1,5 +1,10 @@
 package org.farkas.app.project.library;
 
+import org.farkas.library.engine.FaultSite;
+import org.farkas.base.DiagnosticException;
+import org.farkas.library.engine.SystemStubs;
+import org.farkas.library.api.TableSeeds;
+import org.farkas.emit.syntax.CharacterText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,54 +64,56 @@ final class CLibrary extends OpenLibrary {
   private LibraryApi api;
 
   private final List<FunctionInfo> fixtures = new ArrayList<>();
-  private final List<FunctionInfo> missing = new ArrayList<>();
-  final Map<String, String> replacements = new TreeMap<>();
-  private final StringBuilder variables = new StringBuilder();
+  final LibraryExternals externals;
+  private final List<FaultSite> tolerated;
+  private final boolean isProgram;
   private final Optional<TestFramework> framework;
 
   /** Whether the suite can redirect the calls of the library. */
   private final boolean redirects;
 
   /**
-   * Reads the interface.
+   * What the user and the committed suite decide.
    *
+   * @param stubs those of the committed suite
    * @param refused functions outside the library that no test may reach, unless they allocate
    */
-  CLibrary(
-      String unit,
-      List<LibraryFile> own,
-      List<LibraryOptions.Fixture> given,
-      Set<String> refused,
-      ProjectTexts texts,
-      LibraryContext context)
+  record Choices(List<LibraryOptions.Fixture> fixtures, List<FaultSite> tolerated, Map<String, String> stubs, Set<String> refused) {}
+
+  /** Reads the interface. */
+  CLibrary(String unit, List<LibraryFile> own, Choices choices, ProjectTexts texts, LibraryContext context)
       throws IOException {
     super(unit, own, context);
     this.framework =
         options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
     this.redirects = !context.isForCeedling(own.getFirst().source());
     this.exposed = PublicInterface.of(own, texts.installedHeaders(), context);
-    for (LibraryOptions.Fixture each : given) {
+    for (LibraryOptions.Fixture each : choices.fixtures) {
       addFixture(each);
     }
-    findExternals(refused);
+    this.tolerated = choices.tolerated.stream().map(it -> it.within(context.root())).toList();
+    this.isProgram = redirects && own.stream().anyMatch(it -> it.hasMain() && it.measured().isPresent());
+    this.externals = new LibraryExternals(files, new LibraryExternals.Terms(choices.stubs, choices.refused, redirects), context);
     this.program =
         new LibraryProgram(
             files.stream().map(LibraryFile::compiled).toList(),
-            replacements,
+            externals.replacements,
             Language.C,
+            externals.libraries,
             context.newFolder());
+    HeaderCalls inHeaders =
+        HeaderCalls.of(
+            exposed,
+            files.stream().flatMap(it -> it.symbols().defined().stream()).collect(Collectors.toSet()),
+            files.getFirst().flags().original(),
+            context);
     this.examples =
         new UsageExamples(
-            exposed.functions().stream().map(FunctionInfo::spelling).collect(Collectors.toSet()),
+            Stream.concat(exposed.functions().stream(), inHeaders.functions().stream()).map(FunctionInfo::spelling).collect(Collectors.toSet()),
             exposed.declared().constants().keySet());
     texts.callers().forEach(examples::read);
-    this.api = api(true);
+    this.api = api(inHeaders);
     DebugLog.log("%s has %d operations from %s", unit, api.operations().size(), exposed.headers());
-  }
-
-  private HeaderDeclarations declarations(LibraryFile file) throws IOException {
-    return HeaderDeclarations.read(
-        context.root().resolve(file.source().file()), file.flags().original());
   }
 
   private void addFixture(LibraryOptions.Fixture fixture) throws IOException {
@@ -116,7 +123,7 @@ final class CLibrary extends OpenLibrary {
               new ModuleSource("", fixture.file(), files.getFirst().source().flags()), context));
     }
     fixtures.add(
-        declarations(fileAt(fixture.file()).orElseThrow()).functions().stream()
+        fileAt(fixture.file()).orElseThrow().declarations(context).functions().stream()
             .filter(it -> it.name().equals(fixture.function()) && !it.fileLocal())
             .findFirst()
             .orElseThrow(
@@ -126,81 +133,56 @@ final class CLibrary extends OpenLibrary {
                             .formatted(fixture.file(), fixture.function()))));
   }
 
-  /** A function that the project declares gets a stub, and such a variable is zero. */
-  private void findExternals(Set<String> refused) throws IOException {
-    refused.forEach(
-        it ->
-            replacements.put(
-                it, Externals.isAllocator(it) ? Externals.replacement(it) : Externals.UNEXPECTED));
-    Set<String> known =
-        files.stream()
-            .flatMap(it -> it.symbols().defined().stream())
-            .collect(Collectors.toCollection(HashSet::new));
-    for (LibraryFile file : files) {
-      List<String> symbols =
-          file.symbols().needed().stream()
-              .filter(it -> !Externals.isHarmless(it))
-              .filter(known::add)
-              .toList();
-      symbols.forEach(
-          it ->
-              replacements.put(
-                  it,
-                  (redirects && !refused.contains(it)) || Externals.isAllocator(it)
-                      ? Externals.replacement(it)
-                      : Externals.UNEXPECTED));
-      if (symbols.stream().map(Externals::replacement).anyMatch(Externals.UNEXPECTED::equals)) {
-        HeaderDeclarations declared = declarations(file);
-        declared.functions().stream()
-            .filter(
-                it ->
-                    symbols.contains(it.name())
-                        && !refused.contains(it.name())
-                        && Externals.replacement(it.name()).equals(Externals.UNEXPECTED)
-                        && PlainTypes.of(it.type(), false).isPresent())
-            .forEach(missing::add);
-        for (String name : symbols.stream().filter(declared.variables()::containsKey).toList()) {
-          replacements.remove(name);
-          long bytes = declared.variables().getOrDefault(name, 0L);
-          if (bytes > 0) {
-            variables.append(
-                "char stub_%1$s[%2$d] __asm__(\"%1$s\") __attribute__((aligned(16)));\n"
-                    .formatted(name, bytes));
-          }
-        }
-      }
-    }
-    missing.forEach(it -> replacements.remove(it.name()));
-  }
-
   private Stream<ModuleSource> definers(FunctionInfo function) {
     return files.stream()
         .filter(it -> it.symbols().defined().contains(function.name()))
         .map(LibraryFile::source);
   }
 
-  private LibraryApi api(boolean withInline) {
+  private LibraryApi api(HeaderCalls inHeaders) {
     return LibraryApi.of(
         new LibraryApi.Request(
-            exposed.functions().stream()
-                .filter(
-                    it ->
-                        (withInline || !it.fileLocal()) && isUnrestricted(it.name(), definers(it)))
+            Stream.concat(exposed.functions().stream(), inHeaders.functions().stream())
+                .filter(it -> isUnrestricted(it.name(), definers(it)))
                 .toList(),
             fixtures,
-            missing,
-            replacements.values(),
+            externals.missing,
+            externals.replacements.values(),
             exposed.declared(),
             examples,
+            inHeaders.macros(),
+            isProgram,
             redirects));
   }
 
   private SupportText support(UnaryOperator<Path> spelling) {
     return new SupportText(
         api,
-        exposed.preamble(spelling, fixtures) + variables,
-        hasSystemStubs(),
-        replacements.values().stream().anyMatch(Externals::isOfFiles));
+        exposed.preamble(spelling, fixtures) + externals.variables,
+        Set.copyOf(externals.replacements.values()),
+        spelling.apply(context.root()) + "/");
+  }
+
+  @Override
+  List<FaultSite> tolerated() {
+    return tolerated;
+  }
+
+  @Override
+  Map<String, String> stubs() {
+    Map<String, String> all = new TreeMap<>(externals.replacements);
+    all.values().removeIf(it -> !SystemStubs.isStub(it) || it.equals(Externals.UNEXPECTED));
+    return all;
+  }
+
+  @Override
+  boolean hasFolder() {
+    return redirects;
+  }
+
+  @Override
+  String statements(LibraryTest test) {
+    return TestStatements.of(api, test, false);
   }
 
   @Override
@@ -220,40 +202,44 @@ final class CLibrary extends OpenLibrary {
 
   @Override
   Stream<List<Scenario.Operation>> callOrders() {
-    return examples.orders.stream();
+    return Stream.concat(examples.orders.stream(), new TableSeeds(api).of(examples));
   }
 
   @Override
   Stream<String> functions() {
-    return exposed.functions().stream()
+    return Stream.concat(
+        exposed.functions().stream()
         .filter(it -> definers(it).allMatch(context::isMeasured))
-        .map(FunctionInfo::spelling);
+        .map(FunctionInfo::spelling),
+        Stream.of("main").filter(_ -> isProgram));
   }
 
   @Override
   Path engine() throws IOException {
-    for (boolean withInline : List.of(true, false)) {
-      api = withInline ? api : api(false);
-      Optional<Path> engine =
-          program.engine(
-              support(it -> it).thunks(), files.getFirst().flags().original(), toolchain);
-      if (engine.isPresent()) {
-        return engine.get();
-      }
+    List<String> flags = files.getFirst().flags().original();
+    try {
+      return program.engine(support(it -> it), flags, toolchain);
+    } catch (DiagnosticException e) {
+      DebugLog.log("%s is searched without the code in its headers: %s", unit, e.diagnostic().message());
+      api = api(HeaderCalls.NONE);
+      return program.engine(support(it -> it), flags, toolchain);
     }
-    throw LibraryProgram.failure("its headers define code that calls the system");
   }
 
   /** The header that leads the library's calls of the system to the suite, if it needs one. */
   Optional<OutputFile> stubHeader() {
+    Map<String, String> aliases = new TreeMap<>(externals.replacements);
+    if (isProgram) {
+      aliases.put("main", Externals.MAIN);
+    }
     return Optional.of(
             Draft.file(
                 "stubs_" + unit + ".h",
                 "/* Compile each file of the library with -include and this header. Written by"
                     + " Farkas. */\n"
-                    + Externals.aliases(replacements)
+                    + Externals.aliases(aliases)
                     + "__attribute__((weak)) int farkas_needs_stub_header;\n"))
-        .filter(_ -> redirects && !replacements.isEmpty());
+        .filter(_ -> redirects && !aliases.isEmpty());
   }
 
   /**
@@ -265,7 +251,7 @@ final class CLibrary extends OpenLibrary {
    */
   private List<String> flagsThatKeepSymbols() {
     List<String> flags = new ArrayList<>(List.of("-fno-lto"));
-    replacements.keySet().stream()
+    externals.replacements.keySet().stream()
         .filter(Externals::isAllocator)
         .forEach(it -> flags.add("-fno-builtin-" + it));
     if (hasSystemStubs()) {
@@ -283,18 +269,14 @@ final class CLibrary extends OpenLibrary {
   }
 
   private boolean hasSystemStubs() {
-    return !replacements.keySet().stream().allMatch(Externals::isAllocator);
+    return !externals.replacements.keySet().stream().allMatch(Externals::isAllocator);
   }
 
   private boolean hasEqualFlags() {
     return files.stream().map(this::suiteFlags).distinct().count() == 1;
   }
 
-  private LinkedSuite suite(SequencedMap<String, LibraryTest> tests) {
-    return suite(List.copyOf(tests.values()), framework);
-  }
-
-  private LinkedSuite suite(List<LibraryTest> tests, Optional<? extends SuiteStyle> style) {
+  private LinkedSuite suite(List<LinkedSuite.Body> tests, Optional<? extends SuiteStyle> style) {
     List<String> first = flagsOf(files.getFirst());
     boolean alike = hasEqualFlags();
     List<OtherFile> others = new ArrayList<>();
@@ -304,7 +286,7 @@ final class CLibrary extends OpenLibrary {
         flags.addAll(flagsThatKeepSymbols());
         flags.addAll(List.of("-I.", "-include", Draft.name(stubHeader().get())));
       }
-      flags.addAll(file.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
+      flags.addAll(file.hasMain() && !isProgram ? List.of(OtherFile.RENAMES_MAIN) : List.of());
       others.add(OtherFile.behind(others, pathOf(file.source()), flags));
     }
     SupportText support = support(context.tests()::relativize);
@@ -319,10 +301,11 @@ final class CLibrary extends OpenLibrary {
         unit,
         style,
         support.preamble(),
-        guard + support.forSuite(tests),
+        guard + support.forSuite(tests.stream().map(LinkedSuite.Body::statements).toList()),
         support.resets(),
         others,
-        first);
+        first,
+        externals.libraries);
   }
 
   @Override
@@ -336,7 +319,7 @@ final class CLibrary extends OpenLibrary {
                         TestStatements.of(api, tests.get(i), false),
                         false))
             .toList();
-    return suite(tests, Optional.of(new PlainStyle())).files(bodies).firstEntry().getValue();
+    return suite(bodies, Optional.of(new PlainStyle())).files(bodies).firstEntry().getValue();
   }
 
   /** The tests folder does not have the present header of stubs yet. */
@@ -351,31 +334,39 @@ final class CLibrary extends OpenLibrary {
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(context.scratch(), e);
     }
-    LinkedSuite suite = suite(new LinkedHashMap<>());
+    LinkedSuite suite = suite(List.of(), framework);
     List<SuiteBuild.Part> parts = new ArrayList<>();
-    parts.add(new SuiteBuild.Part("tests.c", suite.flags()));
+    parts.add(new SuiteBuild.Part("tests.c", Stream.concat(suite.flags().stream(), Stream.of(projectFlag())).toList()));
     for (OtherFile each : suite.others()) {
       Stream<String> common = hasEqualFlags() ? suite.flags().stream() : Stream.empty();
       Stream<String> own = each.renamings().stream().map(it -> headers.getOrDefault(it, it));
       parts.add(new SuiteBuild.Part(each.path(), Stream.concat(common, own).toList()));
     }
-    return compiler(new SuiteBuild("tests", false, List.of(), parts, List.of()), context.tests());
+    return compiler(new SuiteBuild("tests", false, List.of(), parts, externals.libraries), context.tests());
+  }
+
+  /** A program that runs in a scratch folder finds the samples by an absolute path. */
+  private String projectFlag() {
+    return "-DFARKAS_PROJECT=" + CharacterText.string(context.root() + "/");
   }
 
   @Override
   String printCalls(SequencedMap<String, LibraryTest> tests) {
-    return asBytes(
-        suite(tests)
-            .findings(
-                tests.entrySet().stream()
-                    .map(
-                        it ->
-                            new LinkedSuite.Body(
-                                it.getKey(),
-                                TestStatements.of(
-                                    api, LibraryTest.unchecked(it.getValue().scenario()), false),
-                                true))
-                    .toList()));
+    // A stored scenario does not say whether it touches files.
+    boolean opensFiles = externals.replacements.values().stream().anyMatch(SystemStubs::opensFiles);
+    List<LinkedSuite.Body> bodies =
+        tests.entrySet().stream()
+            .map(
+                it ->
+                    new LinkedSuite.Body(
+                        it.getKey(),
+                        statements(
+                            LibraryTest.unchecked(
+                                it.getValue().scenario(),
+                                opensFiles || isProgram || it.getValue().usesFolder() || it.getValue().givesFiles())),
+                        true))
+            .toList();
+    return asBytes(suite(bodies, framework).findings(bodies));
   }
 
   /** Builds a program of {@link #printCalls} with some form of the library. */
@@ -421,24 +412,22 @@ final class CLibrary extends OpenLibrary {
   private List<String> flagsOfCalls() {
     return Stream.concat(
             files.getFirst().flags().original().stream(),
-            Stream.of("-iquote", context.tests().toString(), "-DFARKAS_SECONDS=2"))
+            Stream.of("-iquote", context.tests().toString(), "-DFARKAS_SECONDS=2", projectFlag()))
         .toList();
   }
 
   @Override
   boolean mayBlameStubs(boolean afterCallback) {
-    return (afterCallback && !missing.isEmpty()) || !variables.isEmpty();
+    return (afterCallback && !externals.missing.isEmpty()) || !externals.variables.isEmpty();
   }
 
   @Override
   Draft print(SequencedMap<String, LibraryTest> tests) {
-    LinkedSuite suite = suite(tests);
     boolean checksLeaks =
         redirects
-            && (replacements.keySet().stream().anyMatch(Externals::isAllocator)
+            && (externals.replacements.keySet().stream().anyMatch(Externals::isAllocator)
                 || api.has(FakeFunction.Kind.ALLOCATE));
-    SequencedMap<String, String> texts =
-        suite.files(
+    List<LinkedSuite.Body> bodies =
             tests.entrySet().stream()
                 .map(
                     it ->
@@ -446,7 +435,9 @@ final class CLibrary extends OpenLibrary {
                             it.getKey(),
                             TestStatements.of(api, it.getValue(), checksLeaks),
                             it.getValue().keepsState()))
-                .toList());
+                .toList();
+    LinkedSuite suite = suite(bodies, framework);
+    SequencedMap<String, String> texts = suite.files(bodies);
     texts.replaceAll((_, text) -> asBytes(text));
     SuiteBuild build =
         SuiteBuild.of(
@@ -455,6 +446,7 @@ final class CLibrary extends OpenLibrary {
                 List.copyOf(texts.keySet()),
                 framework,
                 context.tests())
+            .withLibraries(externals.libraries)
             .with(toolchain);
     return new Draft(
         new SuiteText(texts),

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.source.tree.Printer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -128,9 +129,11 @@ final class CppLibrary extends OpenLibrary {
       List<LibraryObject> objects =
           Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
               .toList();
-      Map<String, String> replacements = Externals.ofCpp(objects);
-      this.program = new LibraryProgram(objects, replacements, Language.CPP, context.newFolder());
-      Set<String> ofSources = new TreeSet<>(replacements.keySet());
+      Set<String> externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
+      Set<String> undefined = LibraryProgram.undefined(externals, toolchain, true, linkFlags(), context.newFolder());
+      Map<String, String> replacements = Externals.ofCpp(externals, undefined);
+      this.program = new LibraryProgram(objects, replacements, Language.CPP, linkFlags(), context.newFolder());
+      Set<String> ofSources = new TreeSet<>(undefined);
       ofSources.removeIf(
           it -> files.stream().noneMatch(file -> file.symbols().needed().contains(it)));
       this.suite =
@@ -138,7 +141,7 @@ final class CppLibrary extends OpenLibrary {
               unit,
               framework.result().kind(),
               exposed.preamble(context.tests()::relativize),
-              program.undefined(ofSources, linkFlags(), toolchain));
+              ofSources);
       this.frameworkMillis = framework.result().millis();
       DebugLog.log(
           "%s has %d operations from %d headers; it calls %s",
@@ -256,6 +259,11 @@ final class CppLibrary extends OpenLibrary {
                 frameworkMillis + headerMillis() * 5 / 4,
                 Math.max(perThunk, frameworkMillis / TESTS_PER_FRAMEWORK)))
         .filter(_ -> context.hasDeadline());
+  }
+
+  @Override
+  String statements(LibraryTest test) {
+    return Printer.EXACT.body(CppStatements.of(api(), test));
   }
 
   @Override

@@ -22,7 +22,7 @@ import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.SystemStubs;
 import org.farkas.source.CType;
-import org.farkas.source.Declarators;
+import org.farkas.emit.syntax.Declarators;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 

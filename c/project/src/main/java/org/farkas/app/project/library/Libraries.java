@@ -1,5 +1,9 @@
 package org.farkas.app.project.library;
 
+import org.farkas.report.LibraryFunnel;
+import java.util.Map;
+import java.util.TreeMap;
+import org.farkas.library.engine.Externals;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -122,7 +126,7 @@ public final class Libraries {
             List.of(),
             0,
             List.of(ModuleReport.Change.notCompared(stored.unit(), stored.file(), reason)),
-            ""));
+            "", LibraryFunnel.NONE));
   }
 
   /** Takes the files that the record of a suite names, and returns their paths. */
@@ -246,7 +250,7 @@ public final class Libraries {
                       it ->
                           it.getFirst().language() == Language.C
                               ? new CLibrary(
-                                  unit, it, fixturesIn(Language.C), Set.of(), texts, context)
+                                  unit, it, choices(stored), texts, context)
                               : new CppLibrary(
                                   unit,
                                   it,
@@ -280,6 +284,15 @@ public final class Libraries {
         .orElse(millis);
   }
 
+  /** No committed test reaches a function without a stub, so a new suite may run it for real. */
+  private CLibrary.Choices choices(Optional<StoredLibrary> stored) {
+    Map<String, String> stubs = new TreeMap<>(stored.map(it -> it.terms().stubs()).orElse(Map.of()));
+    if (context.options().writesSuites()) {
+      stubs.values().removeIf(Externals.UNEXPECTED::equals);
+    }
+    return new CLibrary.Choices(fixturesIn(Language.C), wishes.tolerated(), stubs, Set.of());
+  }
+
   private List<LibraryOptions.Fixture> fixturesIn(Language language) {
     return wishes.fixtures().stream()
         .filter(it -> it.file().toString().endsWith(".c") == (language == Language.C))
@@ -289,7 +302,7 @@ public final class Libraries {
   /** A single file needs a second suite only if its callers pass objects or callbacks. */
   private boolean isWorthSearching(OpenLibrary library) {
     return library.api().operations().stream()
-            .anyMatch(it -> it.purpose() == ApiOperation.Purpose.CALL)
+            .anyMatch(it -> it.purpose() == ApiOperation.Purpose.CALL || it.purpose() == ApiOperation.Purpose.PROGRAM)
         && (context.sources().isTree()
             || isAsked()
             || library.api().has(ApiParameter.Role.OBJECT)

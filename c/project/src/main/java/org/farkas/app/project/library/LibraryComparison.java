@@ -104,7 +104,15 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
     Map<String, Failure> failures = new LinkedHashMap<>();
     FaultRun.of(current.buildChecked(current.printCalls(fitting(tests, current))))
         .forEach(
-            (finding, run) -> {
+            (finding, runs) -> {
+              FaultRun run =
+                  runs.stream()
+                      .filter(it -> it.passed().filter(each -> each.site().fault().isDefinedByC2y()).isEmpty())
+                      .findFirst()
+                      .orElse(null);
+              if (run == null) {
+                return;
+              }
               String name = finding.replaceFirst("^finding_", "");
               String line =
                   run.frames().stream().findFirst().map(it -> " at line " + it.line()).orElse("");
@@ -151,26 +159,13 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
     kept.values()
         .removeIf(
             it -> !it.scenario().operations().stream().allMatch(new LibraryFaults(current)::fits));
-    kept.replaceAll((_, it) -> LibraryTest.unchecked(it.scenario()));
+    kept.replaceAll((_, it) -> LibraryTest.unchecked(it.scenario(), it.usesFolder()));
     return kept;
   }
 
   private static Failure failure(
       OpenLibrary old, LibraryTest test, TestOutcome.Difference difference, boolean faults) {
-    LibraryTest plain = LibraryTest.unchecked(test.scenario());
-    String calls =
-        old.language == Language.C
-            ? TestStatements.of(old.api(), plain, false)
-            : Printer.EXACT.body(CppStatements.of(old.api(), plain));
-    return new Failure(
-        test.function(),
-        LibraryVersions.called(test),
-        calls
-            .strip()
-            .replaceAll("\"\\R\\s*\"|(?<=\\()\\R\\s*", "")
-            .replaceAll("\\s*\\R\\s*", " ")
-            .replaceFirst(";$", ""),
-        difference,
+    return new Failure(test.function(), LibraryVersions.called(test), old.inOneLine(test.scenario()), difference,
         faults);
   }
 }

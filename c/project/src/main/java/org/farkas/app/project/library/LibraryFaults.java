@@ -1,5 +1,8 @@
 package org.farkas.app.project.library;
 
+import org.farkas.library.engine.PassedFault;
+import java.util.Set;
+import org.farkas.library.engine.PassableFault;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -45,6 +48,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record LibraryFaults(OpenLibrary library) {
   private static final double EXTREME = 1 << 16;
+  private static final int MAX_SHOWN_CALL = 60;
+
+  /** An input that the library need not accept can cause these, and they rarely do harm. */
+  private static final Set<UndefinedKind> MILD =
+      Set.of(UndefinedKind.SHIFT_AMOUNT, UndefinedKind.MISALIGNED_ACCESS, UndefinedKind.POINTER_ARITHMETIC,
+          UndefinedKind.FLOAT_TO_INTEGER, UndefinedKind.CALL_MISMATCH, UndefinedKind.TRUTH_VALUE, UndefinedKind.PROMISED_NOT_NULL);
 
   /** Such a file has other code for a build with sanitizers, which would not show the fault. */
   private static final Pattern KNOWS_SANITIZERS =
@@ -81,20 +90,20 @@ record LibraryFaults(OpenLibrary library) {
       return List.of();
     }
     String text = library.printCalls(tests);
-    Map<String, FaultRun> runs = FaultRun.of(library.buildChecked(text));
+    Map<String, List<FaultRun>> runs = FaultRun.of(library.buildChecked(text));
     Map<SourceSpan, RankedFinding> best = new TreeMap<>();
     Map<RankedFinding, LibraryTest> shownBy = new HashMap<>();
     tests.forEach(
         (name, test) ->
-            Optional.ofNullable(runs.get("finding_" + name))
-                .flatMap(it -> finding(test, it))
-                .ifPresent(
+            runs.getOrDefault("finding_" + name, List.of()).stream()
+                .flatMap(it -> finding(test, it).stream())
+                .forEach(
                     it -> {
                       shownBy.putIfAbsent(it, test);
                       best.merge(
                           it.where(),
                           it,
-                          BinaryOperator.minBy(Comparator.comparing(RankedFinding::rank)));
+                          BinaryOperator.minBy(Comparator.comparing(RankedFinding::rank).thenComparingInt(each -> each.message().length())));
                     }));
     tests.clear();
     best.values()
@@ -112,7 +121,8 @@ record LibraryFaults(OpenLibrary library) {
                 it.parameters().stream()
                     .map(ApiParameter::name)
                     .collect(Collectors.toSet())
-                    .equals(step.arguments().keySet()))
+                    .containsAll(step.arguments().keySet())
+ && (it.isStructure() || it.parameters().size() == step.arguments().size()))
         .isPresent();
   }
 
@@ -142,7 +152,10 @@ record LibraryFaults(OpenLibrary library) {
   }
 
   private Optional<RankedFinding> finding(LibraryTest test, FaultRun run) {
+    Optional<PassableFault> passed = run.passed().map(it -> it.site().fault());
     return run.frames().stream()
+        // Current sanitizers accept this too.
+        .filter(_ -> !passed.equals(Optional.of(PassableFault.NULL_PLUS_ZERO)))
         .filter(it -> Path.of(it.file()).startsWith(library.context.root()))
         .findFirst()
         .filter(
@@ -155,9 +168,10 @@ record LibraryFaults(OpenLibrary library) {
                 new RankedFinding(
                     run.kind().label(),
                     library.context.layout().portable(it),
-                    "in a call of %s%s; see %s"
+                    "%sin %s%s; see %s"
                         .formatted(
-                            test.function(),
+                            run.passed().map(PassedFault::detail).filter(each -> !each.isEmpty()).map(each -> each + ", ").orElse(""),
+                            calls(test),
                             test.scenario().operations().stream()
                                     .anyMatch(step -> step.name().equals("farkas_fail_allocation"))
                                 ? ", after a failed allocation"
@@ -171,6 +185,13 @@ record LibraryFaults(OpenLibrary library) {
                     ReportBuilder.LIBRARY
                         + "finding_"
                         + name(library.context.layout().portable(it))));
+  }
+
+  private String calls(LibraryTest test) {
+    String text = library.inOneLine(test.scenario());
+    return test.scenario().operations().size() == 1 && text.length() <= MAX_SHOWN_CALL && text.startsWith(test.function())
+        ? text
+        : "a call of " + test.function();
   }
 
   /** The calls are shrunk, so the fault needs whatever is unusual in them. */
@@ -206,7 +227,7 @@ record LibraryFaults(OpenLibrary library) {
           : Rank.FAULT;
     } else if (numbers.getMin() < 0
         || purposes.contains(Purpose.LITERAL)
-        || kind == UndefinedKind.SHIFT_AMOUNT) {
+        || MILD.contains(kind)) {
       return Rank.INPUT;
     }
     boolean concernsLifetime =

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.frontend.clang.HeaderDeclarations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -211,6 +212,10 @@ record LibraryFile(
         .distinct()
         .map(it -> ProjectFiles.real(Path.of(it)))
         .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  HeaderDeclarations declarations(LibraryContext context) throws IOException {
+    return HeaderDeclarations.read(context.root().resolve(source().file()), flags.original());
   }
 
   SymbolTable.Linkage symbols() {

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.testcase.scenario.ScenarioValue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -152,10 +153,24 @@ final class LibraryRecord {
   /** Whether a result has a variable depends on its checks. */
   private static String callsOf(Scenario scenario) {
     return scenario.operations().stream()
-            .map(it -> it.name() + it.overload() + it.times() + new TreeMap<>(it.arguments()))
+            .map(it -> it.name() + it.overload() + it.times() + givenArguments(it))
             .toList()
         + ""
         + new TreeMap<>(scenario.objects());
+  }
+
+  /** A structure may have gained members, which are zero. */
+  private static Map<String, ScenarioValue> givenArguments(Scenario.Operation step) {
+    Map<String, ScenarioValue> all = new TreeMap<>(step.arguments());
+    if (step.form() == Scenario.Form.CONSTRUCT) {
+      all.values()
+          .removeIf(
+              it ->
+                  it instanceof ScenarioValue.Null
+                      || (it instanceof ScenarioValue.Scalar(String text) && text.matches("0(\\.0)?"))
+                      || (it instanceof ScenarioValue.Text text && text.text().isEmpty()));
+    }
+    return all;
   }
 
   Stream<Scenario> scenarios() {
@@ -186,7 +201,7 @@ final class LibraryRecord {
         && section.entries().add(entry);
   }
 
-  OutputFile file(Draft suite, Ownership team) {
+  OutputFile file(Draft suite, Ownership team, StoredLibrary.Terms terms) {
     StoredLibrary.Header header =
         new StoredLibrary.Header(
             Stream.concat(library.own.stream(), library.files.stream())
@@ -197,7 +212,7 @@ final class LibraryRecord {
             suite.build());
     SuiteRecord record =
         new SuiteRecord(
-            (ObjectNode) RecordJson.node(header),
+            ((ObjectNode) RecordJson.node(header)).set(StoredLibrary.TERMS, RecordJson.node(terms)),
             List.of(),
             Set.of(),
             List.copyOf(sections.values()));

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.report.LibraryFunnel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -69,10 +70,15 @@ final class LibraryRun {
   /** The tests of this run, by their names. */
   private final Map<String, LibraryTest> added = new HashMap<>();
 
+  /** For each new scenario, the operations that it calls successfully. */
+  private final Map<Scenario, Set<String>> successes = new HashMap<>();
+
+  private final SearchMemory memory;
   private LibraryRecord record;
   private Draft suite;
   private NavigableMap<String, BitSet> slots = new TreeMap<>();
   private String blockingType = "";
+  private LibraryFunnel funnel = LibraryFunnel.NONE;
   private int undeliveredTests;
   private boolean gotNewStubs;
 
@@ -80,6 +86,7 @@ final class LibraryRun {
     this.library = library;
     this.context = library.context;
     this.stored = stored;
+    this.memory = new SearchMemory(library, stored);
     SuiteRecord before = stored.map(StoredLibrary::record).orElseGet(SuiteRecord::empty);
     this.record = new LibraryRecord(library, before);
     this.suite =
@@ -115,13 +122,14 @@ final class LibraryRun {
       }
       remove(dropped);
       Set<String> changed = record.changedFunctions();
+      boolean repeats = memory.asksForSearch();
       dropped.forEach(it -> record.functionOf(it).ifPresent(changed::add));
       if (context.options().policy().polish() && changes.isEmpty() && stored.isPresent()) {
         polish(seeds, searchMillis.getAsLong(), credit);
-      } else if (!changed.isEmpty()) {
+      } else if (!changed.isEmpty() || repeats) {
         search(
             seeds,
-            it -> changed.contains(it) || !dropped.isEmpty(),
+            it -> changed.contains(it) || !dropped.isEmpty() || repeats,
             changed::contains,
             searchMillis.getAsLong(),
             credit);
@@ -172,7 +180,8 @@ final class LibraryRun {
         List.copyOf(slots.keySet()),
         undeliveredTests,
         changes,
-        blockingType);
+        blockingType,
+        funnel);
   }
 
   /**
@@ -215,7 +224,16 @@ final class LibraryRun {
                 millis);
     credit.unseen().addAll(left.unseen());
     credit.kills().add(left.kills());
-    blockingType = left.blockingType();
+    memory.remember(left.first());
+    BitSet covered = new BitSet();
+    slots.values().forEach(covered::or);
+    LibraryLosses losses = new LibraryLosses(seeds, left.first(), covered);
+    List<LibraryTest> kept = slots.keySet().stream().filter(added::containsKey).map(added::get).toList();
+    Set<String> succeeded =
+        kept.stream().flatMap(it -> successes.getOrDefault(it.scenario(), Set.of()).stream()).collect(Collectors.toSet());
+    blockingType = losses.blockingType();
+    // The record does not say which calls of older tests succeed.
+    funnel = new LibraryFunnel(kept.size() == slots.size() ? losses.functions(kept, succeeded) : List.of(), losses.losses());
   }
 
   /** Replaces the unedited tests, unless the new ones miss one of their targets. */
@@ -402,6 +420,7 @@ final class LibraryRun {
       }
     }
     faults.addAll(found.faults());
+    successes.putAll(found.successes());
     SuitePolicy.reportUnpolished(found.unpolished(), context.user()::note);
     if (tests.isEmpty()) {
       return;
@@ -478,7 +497,7 @@ final class LibraryRun {
           stored.isPresent() ? context.files()::replace : context.files()::write;
       suite.text().texts().forEach((name, text) -> writer.accept(Draft.file(name, text)));
       suite.others().forEach(writer);
-      context.files().replace(record.file(suite, team));
+      context.files().replace(record.file(suite, team, memory.terms()));
     }
   }
 }

@@ -97,7 +97,8 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
             library
                 .trialCosts()
                 .map(it -> new LibrarySearch.Allowance(mostMillis, it.millisPerTest()))
-                .orElse(LibrarySearch.Allowance.UNLIMITED)),
+                .orElse(LibrarySearch.Allowance.UNLIMITED),
+ LibrarySearch.Yield.IGNORED),
         slots(),
         wanted,
         mutants,
@@ -116,7 +117,13 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
                 stored,
                 library.callOrders().map(it -> LibrarySearch.scenario(it, new LinkedHashMap<>())))
             .toList(),
+        surroundings(),
         false);
+  }
+
+  private LibrarySearch.Surroundings surroundings() {
+    return new LibrarySearch.Surroundings(
+        library.context.root(), library.hasFolder(), library.hasFolder() ? texts.sampleFiles() : List.of(), library.tolerated());
   }
 
   int slots() {
@@ -126,7 +133,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
   /** Without time for a search, the engine prints what each seed shows. */
   LibrarySearch.Request replay(List<Scenario> scenarios) {
     return new LibrarySearch.Request(
-        new LibrarySearch.Limits(0, 1, true, 0, 0, 0, 0, LibrarySearch.Allowance.UNLIMITED),
+        new LibrarySearch.Limits(0, 1, true, 0, 0, 0, 0, LibrarySearch.Allowance.UNLIMITED, LibrarySearch.Yield.IGNORED),
         slots(),
         new BitSet(),
         new BitSet(),
@@ -134,6 +141,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
         List.of(),
         List.of(),
         scenarios,
+        surroundings(),
         false);
   }
 }

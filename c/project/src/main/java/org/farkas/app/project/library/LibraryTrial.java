@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import org.farkas.library.engine.FaultSite;
+import org.farkas.library.engine.PassedFault;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -34,7 +36,8 @@ import org.jspecify.annotations.NullMarked;
 final class LibraryTrial {
   private static final int MAX_ROUNDS = 6;
   private static final Pattern SLOTS = Pattern.compile("@farkas(?: \\d{1,7}){2,}+");
-  private static final Pattern UNEXPECTED = Pattern.compile("@unexpected (\\d{1,7})");
+  private static final Pattern UNEXPECTED = Pattern.compile("@unexpected (\\d{1,7}) (\\S+)");
+  private static final String FORBIDDEN = "calls a function that library tests do not run: ";
   static final String CHECKED_HEAP =
       Externals.aliases(
           Stream.of("malloc", "calloc", "realloc", "free", "aligned_alloc", "posix_memalign")
@@ -103,7 +106,7 @@ final class LibraryTrial {
     }
     // Only the instrumented run can tell why such a test has aborted.
     result.failed.replaceAll(
-        (test, why) -> forbiddenCall().equals(measured.failed.get(test)) ? forbiddenCall() : why);
+        (test, why) -> Optional.ofNullable(measured.failed.get(test)).filter(it -> it.startsWith(FORBIDDEN)).orElse(why));
     result.slots.keySet().stream()
         .filter(it -> !measured.slots.containsKey(it))
         .forEach(it -> result.onlyPlain.put(it, measured.causeOf(it)));
@@ -121,7 +124,7 @@ final class LibraryTrial {
       List<String> names = List.copyOf(left.tests());
       SuiteText text = instrumented ? numbered(left, names) : left;
       Map<Integer, BitSet> slots = new HashMap<>();
-      BitSet unexpected = new BitSet();
+      Map<Integer, String> unexpected = new HashMap<>();
       CommittedSuite.Outcome outcome =
           new Draft(
                   text,
@@ -155,9 +158,12 @@ final class LibraryTrial {
           result.failed.put(test.orElse(each.title()), CommittedSuite.explanation(each));
         }
       }
-      IntStream.range(0, names.size())
-          .filter(it -> unexpected.get(it + 1))
-          .forEach(it -> result.failed.put(names.get(it), forbiddenCall()));
+      unexpected.keySet().removeIf(it -> it < 1 || it > names.size());
+      unexpected.forEach(
+          (number, why) -> {
+            result.slots.remove(names.get(number - 1));
+            result.failed.put(names.get(number - 1), why);
+          });
       if (outcome.end() == CommittedSuite.End.RAN
           && outcome.tests().stream().noneMatch(it -> it.status() == TestOutcome.Status.NOT_RUN)) {
         return result;
@@ -185,17 +191,19 @@ final class LibraryTrial {
     return result;
   }
 
-  private String forbiddenCall() {
-    List<String> functions = library.program().forbiddenFunctions();
-    return "calls a function that library tests do not run: "
-        + (functions.size() > 1 ? "one of " : "")
-        + Suggestions.listing(functions);
-  }
-
-  private static boolean take(String line, Map<Integer, BitSet> slots, BitSet unexpected) {
+  /** Takes a line of the meter. It may tell why the test with a number must not count. */
+  private boolean take(String line, Map<Integer, BitSet> slots, Map<Integer, String> unexpected) {
     Matcher call = UNEXPECTED.matcher(line);
     if (call.matches()) {
-      unexpected.set(Integer.parseInt(call.group(1)));
+      unexpected.put(Integer.parseInt(call.group(1)), FORBIDDEN + call.group(2));
+      return true;
+    }
+    Optional<PassedFault> passed = PassedFault.of(line);
+    if (passed.isPresent()) {
+      FaultSite site = passed.get().site().within(context.root());
+      if (!site.isTolerated(library.tolerated())) {
+        unexpected.putIfAbsent(passed.get().test(), "passes a fault that is not tolerated: " + site.text());
+      }
       return true;
     }
     if (!SLOTS.matcher(line).matches()) {

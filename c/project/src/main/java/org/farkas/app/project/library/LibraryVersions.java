@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,11 +66,11 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
                 .orElse(0);
         List<LibraryFile> now = groups(after, language, request, slots).get(target);
         if (now != null) {
-          Set<String> refused = unshared(was, now);
+          CLibrary.Choices choices = new CLibrary.Choices(List.of(), List.of(), Map.of(), unshared(was, now));
           all.add(
               new LibraryVersions(
-                  new CLibrary(unit, was, List.of(), refused, texts, before),
-                  new CLibrary(unit, now, List.of(), refused, texts, after),
+                  new CLibrary(unit, was, choices, texts, before),
+                  new CLibrary(unit, now, choices, texts, after),
                   texts));
         }
       } else {
@@ -92,11 +93,7 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
   /** The outside functions that only one version calls. Their stubs would invent a difference. */
   private static Set<String> unshared(List<LibraryFile> was, List<LibraryFile> now) {
     Set<String> all =
-        Stream.concat(was.stream(), now.stream())
-            .flatMap(it -> it.symbols().needed().stream())
-            .filter(it -> !Externals.isHarmless(it))
-            .collect(Collectors.toCollection(HashSet::new));
-    Stream.concat(was.stream(), now.stream()).forEach(it -> all.removeAll(it.symbols().defined()));
+Externals.of(Stream.concat(was.stream(), now.stream()).map(LibraryFile::symbols).toList());
     all.removeIf(
         symbol ->
             Stream.of(was, now)
@@ -158,7 +155,7 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
     Function<CLibrary, List<FakeFunction>> stubs =
         it -> it.api().fakes().stream().filter(FakeFunction::isStub).toList();
     return !(old instanceof CLibrary was && current instanceof CLibrary now)
-        || (was.replacements.equals(now.replacements)
+        || (was.externals.replacements.equals(now.externals.replacements)
             && stubs.apply(was).equals(stubs.apply(now))
             && was.exposed.prototypes().lines().allMatch(now.exposed.prototypes()::contains));
   }

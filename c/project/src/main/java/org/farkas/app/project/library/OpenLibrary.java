@@ -1,5 +1,11 @@
 package org.farkas.app.project.library;
 
+import org.farkas.library.engine.FaultSite;
+import java.util.BitSet;
+import java.util.Map;
+import org.farkas.trace.ExistingCoverage;
+import org.farkas.criteria.Ledger;
+import java.util.stream.Collectors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -66,6 +72,44 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
 
   /** The functions of the interface that need tests, even without a decision. */
   abstract Stream<String> functions();
+
+  /** The faults that the user lets its tests pass. Their files are named from the root. */
+  List<FaultSite> tolerated() {
+    return List.of();
+  }
+
+  /** By function of the system, the stub that its suite has. */
+  Map<String, String> stubs() {
+    return Map.of();
+  }
+
+  /** Whether its suite can give a test real files. */
+  boolean hasFolder() {
+    return false;
+  }
+
+  /** The statements that make some calls. */
+  abstract String statements(LibraryTest test);
+
+  final String inOneLine(Scenario calls) {
+    return statements(LibraryTest.unchecked(calls))
+        .strip()
+        .replaceAll("\"\\R\\s*\"|(?<=\\()\\R\\s*", "")
+        .replaceAll("\\s*\\R\\s*", " ")
+        .replaceFirst(";$", "");
+  }
+
+  /** How many targets of a file some slots leave open. */
+  final int openTargets(LibraryObject.Marked file, BitSet covered) {
+    Set<String> functions =
+        file.model().functions().stream()
+            .map(MeasuredSource.Definition::name)
+            .collect(Collectors.toSet());
+    ExistingCoverage.Test all = new ExistingCoverage.Test("", file.marks().read(file.own(covered)));
+    Ledger gap =
+        Ledger.of(file.model(), options.criterion(), functions).without(new ExistingCoverage(List.of(all)));
+    return gap.items().size() + gap.pairs().size();
+  }
 
   /** Links the search. */
   abstract Path engine() throws IOException;

@@ -78,18 +78,7 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
 
   /** A criterion need not ask for every row that the tests lack. */
   private boolean hasOpenTargets(LibraryObject.Marked file, BitSet covered) {
-    Criterion criterion = library.options.criterion();
-    if (!MeasuredModule.suffices(criterion)) {
-      return true;
-    }
-    Set<String> functions =
-        file.model().functions().stream()
-            .map(MeasuredSource.Definition::name)
-            .collect(Collectors.toSet());
-    ExistingCoverage.Test all = new ExistingCoverage.Test("", file.marks().read(file.own(covered)));
-    Ledger gap =
-        Ledger.of(file.model(), criterion, functions).without(new ExistingCoverage(List.of(all)));
-    return !gap.targets().isEmpty() || !gap.pairs().isEmpty();
+    return !MeasuredModule.suffices(library.options.criterion()) || library.openTargets(file, covered) > 0;
   }
 
   private String compile(String text, int index) throws IOException {

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.source.language.Language;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -33,13 +34,19 @@ record SearchRounds(
     UnaryOperator<BitSet> open,
     Consumer<LibrarySearch.Result> add,
     Collection<LibraryTest> added) {
+  /** A search with a high yield takes at most so many times its usual time. */
+  private static final double MOST_FACTOR = 2.6;
+
+  /** It also takes at most this share of the remaining time. */
+  private static final double MOST_SHARE = 0.55;
+
   /**
    * What the searches leave.
    *
    * @param unseen the functions whose effects the new tests do not show well
-   * @param blockingType the most needed type that no test can build; may be empty
+   * @param first what the main search has found
    */
-  record Result(List<String> unseen, LibraryKills kills, String blockingType) {}
+  record Result(List<String> unseen, LibraryKills kills, LibrarySearch.Result first) {}
 
   /**
    * If the search stalls before a constructor, it goes on with the arguments that a solver finds.
@@ -55,7 +62,8 @@ record SearchRounds(
         LibrarySearch.run(
             engine,
             library.api(),
-            seeds.request(open.apply(wanted), mutants.unreached(), needsTest, stored, left));
+            byYield(seeds.request(open.apply(wanted), mutants.unreached(), needsTest, stored, left)));
+    LibrarySearch.Result first = found;
     add.accept(found);
     mutants.take(found);
     List<String> unseen = found.unseen().stream().filter(needsTest).sorted().toList();
@@ -87,7 +95,23 @@ record SearchRounds(
       add.accept(found);
       mutants.take(found);
     }
-    return new Result(
-        unseen, mutants.kills(), library.api().mostNeeded(found.unmade(), openSlots).orElse(""));
+    // The second search may have built what the first has lacked.
+    first.unmade().retainAll(found.unmade());
+    return new Result(unseen, mutants.kills(), first);
+  }
+
+  /** In C, a search gets less or more than its usual time, by what it finds. */
+  private LibrarySearch.Request byYield(LibrarySearch.Request request) {
+    if (library.language != Language.C) {
+      return request;
+    }
+    LibraryContext context = library.context;
+    long usual = request.limits().searchMillis();
+    long most = (long) (MOST_FACTOR * usual);
+    if (context.hasDeadline()) {
+      most = Math.clamp((long) (MOST_SHARE * context.whole().remainingMillis()), usual, most);
+    }
+    return request.with(
+        request.limits().with(most, new LibrarySearch.Yield(usual / 2, (long) (most / MOST_SHARE))));
   }
 }
