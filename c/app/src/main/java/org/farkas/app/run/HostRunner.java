@@ -1,5 +1,6 @@
 package org.farkas.app.run;
 
+import org.farkas.emit.syntax.CharacterText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,6 +153,10 @@ final class HostRunner {
     }
     headers.addAll(contained ? List.of("-w") : List.of());
     headers.add("-DFARKAS_SECONDS=" + Math.ceilDiv(timeoutMillis, 1000));
+    // The tests of a library may read samples of the project.
+    if (build.program().contains("_library")) {
+      headers.add("-DFARKAS_FOLDER=" + CharacterText.string(folder.toAbsolutePath() + "/"));
+    }
     SuiteCompiler compiler =
         contained
             ? SandboxTools.compiler(build, folder, scratch)

@@ -56,7 +56,7 @@ public record StoredLibrary(String unit, SuiteRecord record, Header header) {
                             new StoredLibrary(
                                 String.valueOf(file.getFileName()).replace(RecordFile.ENDING, ""),
                                 it,
-                                RecordJson.read(it.header(), Header.class)
+                                RecordJson.read(it.header().deepCopy().without(TERMS), Header.class)
                                     .filter(header -> !header.librarySuite.parts().isEmpty())
                                     .orElseThrow(() -> RecordFile.damaged(file + ":1"))))
                     .stream())

@@ -56,7 +56,10 @@ final class LengthPairs {
                     && length + 1 < all.size()
                     && isUnpairedData(all.get(buffer - 1))
                     && isLength(all.get(length + 1))));
-    pair(all, (array, count) -> Math.abs(array - count) == 1 && counts(all.get(count), all.get(array), isPlain));
+    // In (options, argc, argv), the count belongs to the array of pointers.
+    for (Role role : List.of(Role.VARIABLE, Role.OBJECT)) {
+      pair(all, (array, count) -> all.get(array).role() == role && Math.abs(array - count) == 1 && counts(all.get(count), all.get(array), isPlain));
+    }
     if (!areMembers) {
       pair(
           all,

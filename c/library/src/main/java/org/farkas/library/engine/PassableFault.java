@@ -16,7 +16,7 @@ public enum PassableFault {
   FUNCTION_TYPE(UndefinedKind.CALL_MISMATCH),
   INVALID_BOOL(UndefinedKind.TRUTH_VALUE),
   /** A function such as {@code memcpy} gets NULL for no bytes. */
-  NULL_FOR_NO_BYTES(UndefinedKind.LIBRARY_ARGUMENT),
+  NULL_FOR_NO_BYTES(UndefinedKind.PROMISED_NOT_NULL),
   NULL_PLUS_ZERO(UndefinedKind.POINTER_ARITHMETIC);
 
   private final UndefinedKind kind;
@@ -32,6 +32,11 @@ public enum PassableFault {
   /** Its name in {@code farkas.yaml}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Whether it mostly comes from an input that the library need not accept. */
+  public boolean isMild() {
+    return this != SIGNED_OVERFLOW && this != NULL_FOR_NO_BYTES;
   }
 
   /** Whether C2y defines it, so that it is tolerated by default. */

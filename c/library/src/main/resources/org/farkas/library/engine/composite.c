@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "arguments.h"
+#include "feedback.h"
 #include "heap.h"
 #include "switches.h"
 
@@ -136,11 +137,34 @@ void *make_composite(const struct step *step) {
   return 0;
 }
 
+/* Tells whether an element has a value, and each of its buffers has data. */
+static int is_filled(const struct step *array, int index) {
+  const struct argument *element = &array->arguments[index];
+  const struct step *maker = run.scenario->steps;
+  int has_value = 0;
+  if (element->mode != MADE) {
+    return element->mode != NULL_VALUE && (element->size > 0 || !has_bytes(array, index));
+  }
+  while (maker < array && maker->id != element->from) {
+    maker++;
+  }
+  FOR_PARAMETERS(maker) {
+    if (has_bytes(maker, k) && maker->arguments[k].size == 0) {
+      return 0;
+    }
+    has_value |= !is_zero(maker, k);
+  }
+  return has_value || !sets_members(operation_of(maker));
+}
+
 /* An array of nothing but zeros is room for outputs. A single zero only ends an empty list. */
 void measure_array(const struct step *step, struct object *array) {
   int listed = listed_count(step);
   int zeros = step->arguments[MAX_LISTED].value;
   array->is_array = 1;
+  for (int k = 0; k < MAX_LISTED; k++) {
+    array->filled += is_filled(step, k);
+  }
   array->size *= listed + zeros;
   array->used = listed > 0 || zeros == 1 ? listed : zeros;
 }

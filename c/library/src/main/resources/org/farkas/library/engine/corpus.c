@@ -85,6 +85,7 @@ int cost_of(const struct scenario *scenario) {
     cost += INVENTED_STATE_COST * (purpose == ZEROED || purpose == ASSIGN);
     FOR_PARAMETERS(step) {
       const struct argument *each = &step->arguments[k];
+      cost += purpose == ARRAY && k == MAX_LISTED && each->value > 1 ? PADDED_INPUT_COST : 0;
       if (each->sample) {
         int size = seeds.files[each->sample - 1].size;
         cost += SAMPLE_COST + MIN(size / SAMPLE_BYTES_PER_COST, MAX_SAMPLE_SIZE_COST)
@@ -98,7 +99,7 @@ int cost_of(const struct scenario *scenario) {
           && labs(each->value) > LARGE_NUMBER) {
         cost += LARGE_NUMBER_COST;
       }
-      if (each->mode == NULL_VALUE && operation_of(step)->purpose == CALL) {
+      if (each->mode == NULL_VALUE && purpose == CALL) {
         cost += k == 0 ? FIRST_NULL_COST : NULL_COST;
       }
     }

@@ -176,6 +176,8 @@ static void learn_parameter(const char *path, int number) {
   int count = 0;
   for (int i = 0; i <= MIN(run.step, run.scenario->count - 1); i++) {
     const struct step *step = &run.scenario->steps[i];
+    /* A repeated call may have counted up to the number. */
+    count += !path && step->times > 1 ? 2 : 0;
     FOR_PARAMETERS(step) {
       const struct argument *each = &step->arguments[k];
       struct parameter *parameter = parameter_of(step, k);

@@ -28,6 +28,7 @@ struct object {
   byte constant;
   byte of_test; /* The test owns its memory. */
   int is_array; /* Then `used` counts its elements. */
+  int filled; /* So many of its elements have contents. */
   FILE *stream;
   void (*destructor)(void *); /* This ends the scope of an object of a class. */
   void *table; /* This is the virtual table that it had at first. */

@@ -14,7 +14,7 @@
 #include "switches.h"
 #include "thunks.h"
 
-enum { MAX_JUDGED_BYTES = 512 };
+enum { MAX_JUDGED_BYTES = 512, SEVERAL_ELEMENTS = 128 };
 
 /* A constructor is a call that succeeds, and sets much of a new object. */
 static void judge_new_object(struct object *object, struct parameter *parameter, int failed) {
@@ -39,6 +39,10 @@ void update_objects(struct step *step, word result, int failed, int freed) {
     struct parameter *parameter = parameter_of(step, k);
     int is_new = step->arguments[k].mode == VALUE;
     int shows = 0;
+    /* One test shows how the call combines several elements. */
+    if (object && object->filled > 1 && !failed) {
+      farkas_note(step->operation << 8 | (SEVERAL_ELEMENTS + k));
+    }
     if (object && parameter->moves) {
       object->state = CONSUMED;
     }

@@ -1,6 +1,9 @@
 /* The root of the project. The sandbox of Farkas gives real files to a suite that defines this. */
+#ifndef FARKAS_FOLDER
+#define FARKAS_FOLDER "" /* The folder of this file, if the suite runs in another. */
+#endif
 #ifndef FARKAS_PROJECT
-#define FARKAS_PROJECT PROJECT_PATH
+#define FARKAS_PROJECT FARKAS_FOLDER PROJECT_PATH
 #endif
 extern const char farkas_project[];
 const char farkas_project[] = FARKAS_PROJECT;

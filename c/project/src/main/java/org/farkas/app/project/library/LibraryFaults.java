@@ -50,11 +50,6 @@ record LibraryFaults(OpenLibrary library) {
   private static final double EXTREME = 1 << 16;
   private static final int MAX_SHOWN_CALL = 60;
 
-  /** An input that the library need not accept can cause these, and they rarely do harm. */
-  private static final Set<UndefinedKind> MILD =
-      Set.of(UndefinedKind.SHIFT_AMOUNT, UndefinedKind.MISALIGNED_ACCESS, UndefinedKind.POINTER_ARITHMETIC,
-          UndefinedKind.FLOAT_TO_INTEGER, UndefinedKind.CALL_MISMATCH, UndefinedKind.TRUTH_VALUE, UndefinedKind.PROMISED_NOT_NULL);
-
   /** Such a file has other code for a build with sanitizers, which would not show the fault. */
   private static final Pattern KNOWS_SANITIZERS =
       Pattern.compile("__SANITIZE_ADDRESS__|address_sanitizer");
@@ -179,8 +174,7 @@ record LibraryFaults(OpenLibrary library) {
                             program()),
                     rank(
                         test.scenario().operations(),
-                        run.kind(),
-                        library.mayBlameStubs(run.afterCallback())),
+                        run),
                     test.function(),
                     ReportBuilder.LIBRARY
                         + "finding_"
@@ -195,7 +189,8 @@ record LibraryFaults(OpenLibrary library) {
   }
 
   /** The calls are shrunk, so the fault needs whatever is unusual in them. */
-  private Rank rank(List<Scenario.Operation> steps, UndefinedKind kind, boolean usesStubs) {
+  private Rank rank(List<Scenario.Operation> steps, FaultRun run) {
+    UndefinedKind kind = run.kind();
     List<ScenarioValue> values =
         steps.stream().flatMap(it -> it.arguments().values().stream()).toList();
     DoubleSummaryStatistics numbers =
@@ -214,7 +209,7 @@ record LibraryFaults(OpenLibrary library) {
             .toList();
     if (Math.max(numbers.getMax(), -numbers.getMin()) >= EXTREME) {
       return Rank.EXTREME;
-    } else if (purposes.contains(Purpose.FAIL_CALLBACK) || usesStubs) {
+    } else if (purposes.contains(Purpose.FAIL_CALLBACK) || library.mayBlameStubs(run.afterCallback())) {
       return Rank.STUB;
     } else if (purposes.contains(Purpose.FAIL_ALLOCATION)) {
       // A library may demand an allocator that never fails.
@@ -227,7 +222,8 @@ record LibraryFaults(OpenLibrary library) {
           : Rank.FAULT;
     } else if (numbers.getMin() < 0
         || purposes.contains(Purpose.LITERAL)
-        || MILD.contains(kind)) {
+        || kind == UndefinedKind.SHIFT_AMOUNT
+ || run.passed().filter(it -> it.site().fault().isMild()).isPresent()) {
       return Rank.INPUT;
     }
     boolean concernsLifetime =

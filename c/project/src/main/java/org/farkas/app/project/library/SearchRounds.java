@@ -37,6 +37,9 @@ record SearchRounds(
   /** A search with a high yield takes at most so many times its usual time. */
   private static final double MOST_FACTOR = 2.6;
 
+  /** The direct searches of one file take longer than this to start. */
+  private static final long LEAST_MILLIS = 4_000;
+
   /** It also takes at most this share of the remaining time. */
   private static final double MOST_SHARE = 0.55;
 
@@ -112,6 +115,6 @@ record SearchRounds(
       most = Math.clamp((long) (MOST_SHARE * context.whole().remainingMillis()), usual, most);
     }
     return request.with(
-        request.limits().with(most, new LibrarySearch.Yield(usual / 2, (long) (most / MOST_SHARE))));
+        request.limits().with(most, new LibrarySearch.Yield(Math.max(usual / 2, LEAST_MILLIS), (long) (most / MOST_SHARE))));
   }
 }
