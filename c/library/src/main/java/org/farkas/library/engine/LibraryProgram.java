@@ -238,7 +238,7 @@ public final class LibraryProgram {
               .map("__asm__(\".data; .quad %s; .text\");\n"::formatted)
               .collect(Collectors.joining("", "", "int main(void) { return 0; }\n"));
       List<String> inputs =
-          List.of(LibraryObject.plain(text, List.of(), scratch).toString(), "-Wl,--no-demangle", "-Wl,--error-limit=0");
+          List.of(LibraryObject.plain(text, List.of(), scratch).toString(), "-Wl,--no-demangle");
       missing.retainAll(
           NativeBuild.undefined(linked(inputs, flags, scratch.resolve("probe"), toolchain, cpp).output()));
     }

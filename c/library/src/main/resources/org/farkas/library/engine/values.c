@@ -138,7 +138,7 @@ text new_sample(void) {
 text new_text(void) {
   static const char *const plain[] = {
       "a",   "b",  "abc",          "key",
-      "a/b", ".", "42", "hello, world", "The quick brown fox jumps over the lazy dog"};
+      "a/b", ".", "*", "42", "hello, world", "The quick brown fox jumps over the lazy dog"};
   const text *output = shared->outputs[below(MIN(shared->output_count, COUNT(shared->outputs)))];
   if (output && one_in(6)) {
     return *output;

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import java.util.function.ToDoubleFunction;
 import org.farkas.report.LibraryFunnel;
 import java.util.Map;
 import java.util.TreeMap;
@@ -193,15 +194,15 @@ public final class Libraries {
     DebugLog.log("the libraries are compiled after %d ms", time.elapsedMillis());
     ProjectTexts texts = new ProjectTexts(context);
     long left = Math.max(millis / 4, time.remainingMillis());
-    ToLongFunction<List<LibraryFile>> part =
-        group -> left * slots(group) / Math.max(1, slots(files) + slots(cppFiles));
+    ToDoubleFunction<List<LibraryFile>> part =
+        group -> slots(group) / (double) Math.max(1, slots(files) + slots(cppFiles));
     if (wants(Language.C)) {
       LibraryGroups.of(
               files.stream()
                   .filter(it -> !(it.hasMain() && context.isForCeedling(it.source())))
                   .toList(),
               context.sources().targets())
-          .forEach((target, group) -> runOne(target, group, texts, part.applyAsLong(group)));
+          .forEach((target, group) -> runOne(target, group, texts, left, part.applyAsDouble(group)));
     }
     LibraryGroups.of(cppFiles, context.sources().targets())
         .forEach(
@@ -209,8 +210,7 @@ public final class Libraries {
                 runOne(
                     target,
                     LibraryGroups.withNeeded(group, files),
-                    texts,
-                    part.applyAsLong(group)));
+                    texts, left, part.applyAsDouble(group)));
   }
 
   private boolean wants(Language language) {
@@ -221,7 +221,8 @@ public final class Libraries {
     return wishes.mode() == LibraryOptions.Mode.ON || !unjudged.isEmpty();
   }
 
-  private void runOne(String target, List<LibraryFile> group, ProjectTexts texts, long millis) {
+  private void runOne(String target, List<LibraryFile> group, ProjectTexts texts, long allMillis, double part) {
+    long millis = (long) (part * allMillis);
     List<String> names =
         group.stream()
             .flatMap(it -> it.sources().stream())
@@ -264,7 +265,7 @@ public final class Libraries {
                 result.reports.add(
                     context.run(
                         it ->
-                            new LibraryRun(it, stored)
+                            new LibraryRun(it, stored, part)
                                 .run(
                                     new LibrarySeeds(it, texts),
                                     () -> searchMillis(it, millis, share),

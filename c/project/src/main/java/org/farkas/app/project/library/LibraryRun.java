@@ -74,6 +74,7 @@ final class LibraryRun {
   private final Map<Scenario, Set<String>> successes = new HashMap<>();
 
   private final SearchMemory memory;
+  private final double share;
   private LibraryRecord record;
   private Draft suite;
   private NavigableMap<String, BitSet> slots = new TreeMap<>();
@@ -82,7 +83,9 @@ final class LibraryRun {
   private int undeliveredTests;
   private boolean gotNewStubs;
 
-  LibraryRun(OpenLibrary library, Optional<StoredLibrary> stored) {
+  /** The share is its part of the slots of all libraries. */
+  LibraryRun(OpenLibrary library, Optional<StoredLibrary> stored, double share) {
+    this.share = share;
     this.library = library;
     this.context = library.context;
     this.stored = stored;
@@ -216,7 +219,7 @@ final class LibraryRun {
       LibraryCredit credit)
       throws IOException {
     SearchRounds.Result left =
-        new SearchRounds(library, seeds, this::open, this::add, added.values())
+        new SearchRounds(library, seeds, this::open, this::add, added.values(), share)
             .run(
                 seeds.slotsOf(wanted),
                 record.scenarios(),

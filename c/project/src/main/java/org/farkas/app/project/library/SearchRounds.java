@@ -26,6 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * @param open removes the slots that the suite covers from a set
  * @param add tries the tests of a search, and adds them to the suite
  * @param added the tests that it has added so far
+ * @param share its part of the slots of all libraries
  */
 @NullMarked
 record SearchRounds(
@@ -33,14 +34,15 @@ record SearchRounds(
     LibrarySeeds seeds,
     UnaryOperator<BitSet> open,
     Consumer<LibrarySearch.Result> add,
-    Collection<LibraryTest> added) {
-  /** A search with a high yield takes at most so many times its usual time. */
+    Collection<LibraryTest> added,
+    double share) {
+  /** Without a deadline, a search with a high yield takes at most so many times its usual time. */
   private static final double MOST_FACTOR = 2.6;
 
   /** The direct searches of one file take longer than this to start. */
   private static final long LEAST_MILLIS = 4_000;
 
-  /** It also takes at most this share of the remaining time. */
+  /** With a deadline, all such searches take at most this share of the remaining time. */
   private static final double MOST_SHARE = 0.55;
 
   /**
@@ -110,10 +112,10 @@ record SearchRounds(
     }
     LibraryContext context = library.context;
     long usual = request.limits().searchMillis();
-    long most = (long) (MOST_FACTOR * usual);
-    if (context.hasDeadline()) {
-      most = Math.clamp((long) (MOST_SHARE * context.whole().remainingMillis()), usual, most);
-    }
+    long most =
+        context.hasDeadline()
+            ? Math.max(usual, (long) (MOST_SHARE * share * context.whole().remainingMillis()))
+            : (long) (MOST_FACTOR * usual);
     return request.with(
         request.limits().with(most, new LibrarySearch.Yield(Math.max(usual / 2, LEAST_MILLIS), (long) (most / MOST_SHARE))));
   }
