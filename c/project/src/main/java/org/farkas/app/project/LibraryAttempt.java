@@ -1,5 +1,8 @@
 package org.farkas.app.project;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.List;
 import java.nio.charset.StandardCharsets;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.sources.ModuleSource;
@@ -35,7 +38,7 @@ record LibraryAttempt(CProject project, String key) {
 
   /** The results of the modules tell whether a header has changed since. */
   boolean wasMade() {
-    return ProjectFiles.text(project.layout.resolve(FILE), StandardCharsets.UTF_8).equals(key)
+    return lines().limit(1).anyMatch(key::equals)
         && project.chosen.stream()
             .flatMap(
                 it ->
@@ -44,7 +47,16 @@ record LibraryAttempt(CProject project, String key) {
             .allMatch(it -> it.inputs().isEmpty() || it.hasSameSources(project.root()));
   }
 
-  void remember() {
-    project.layout.store(FILE, key);
+  private Stream<String> lines() {
+    return ProjectFiles.text(project.layout.resolve(FILE), StandardCharsets.UTF_8).lines();
+  }
+
+  /** Those of the attempt that was made. */
+  Stream<String> warnings() {
+    return lines().skip(1);
+  }
+
+  void remember(List<String> warnings) {
+    project.layout.store(FILE, Stream.concat(Stream.of(key), warnings.stream()).collect(Collectors.joining("\n")));
   }
 }

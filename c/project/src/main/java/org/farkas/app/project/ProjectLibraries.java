@@ -37,20 +37,21 @@ final class ProjectLibraries {
   /** Empty if the run has no library suites. */
   static Optional<Libraries.Result> run(
       CProject project, LibraryOptions wishes, ProjectOptions options, Budget whole) {
-    Optional<LibraryAttempt> attempt =
+    Optional<LibraryAttempt> possible =
         Optional.of(project)
             .filter(_ -> wishes.mode() == LibraryOptions.Mode.AUTO && options.writesSuites())
-            .map(it -> LibraryAttempt.of(it, wishes.fixtures() + " " + wishes.tolerated() + " " + options.askedMillis()))
-            .filter(it -> !it.wasMade());
+            .map(it -> LibraryAttempt.of(it, wishes.fixtures() + " " + wishes.tolerated() + " " + options.askedMillis()));
+    Optional<LibraryAttempt> attempt = possible.filter(it -> !it.wasMade());
     boolean wanted =
         attempt.isPresent() || (wishes.mode() == LibraryOptions.Mode.ON && options.writesSuites());
     if (wishes.mode() == LibraryOptions.Mode.OFF || (builds(project).isEmpty() && !wanted)) {
+      possible.stream().flatMap(LibraryAttempt::warnings).forEach(project.user::note);
       return Optional.empty();
     }
     project.chosen().forEach(CModule::expectReading);
     try (LibraryContext context = context(project, options, whole)) {
       Libraries.Result result = Libraries.run(context, wishes, wanted);
-      attempt.filter(_ -> !whole.cancelled()).ifPresent(LibraryAttempt::remember);
+      attempt.filter(_ -> !whole.cancelled()).ifPresent(it -> it.remember(result.warnings()));
       return Optional.of(result).filter(it -> !it.reports().isEmpty());
     }
   }

@@ -76,9 +76,10 @@ final class CLibrary extends OpenLibrary {
    * What the user and the committed suite decide.
    *
    * @param stubs those of the committed suite
+   * @param linked further files, whose targets and mutants belong to another suite
    * @param refused functions outside the library that no test may reach, unless they allocate
    */
-  record Choices(List<LibraryOptions.Fixture> fixtures, List<FaultSite> tolerated, Map<String, String> stubs, Set<String> refused) {}
+  record Choices(List<LibraryOptions.Fixture> fixtures, List<FaultSite> tolerated, Map<String, String> stubs, Set<String> refused, List<LibraryFile> linked) {}
 
   /** Reads the interface. */
   CLibrary(String unit, List<LibraryFile> own, Choices choices, ProjectTexts texts, LibraryContext context)
@@ -88,6 +89,7 @@ final class CLibrary extends OpenLibrary {
         options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
     this.redirects = !context.isForCeedling(own.getFirst().source());
     this.exposed = PublicInterface.of(own, texts.installedHeaders(), context);
+    choices.linked.forEach(it -> files.add(it.withoutMarks()));
     for (LibraryOptions.Fixture each : choices.fixtures) {
       addFixture(each);
     }

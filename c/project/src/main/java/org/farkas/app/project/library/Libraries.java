@@ -44,8 +44,10 @@ public final class Libraries {
   /** In C++, the searches of single functions add little, so they get only what a stall leaves. */
   private static final double CPP_SHARE = 0.97;
 
+  private static final String OF_PROGRAM = "_as_program_library";
   private static final long DEFAULT_MILLIS = 60_000;
   private static final long LEAST_COMPILE_MILLIS = 20_000;
+  private static final long LEAST_PROGRAM_MILLIS = 6_000;
 
   /** The later builds of a C++ library take about twice as long as its first compilation. */
   private static final double CPP_COMPILE_SHARE = 1.0 / 3;
@@ -58,8 +60,12 @@ public final class Libraries {
   private final Set<Language> storedLanguages;
   private final boolean addsLanguages;
 
-  /** The suites, and what they show. */
-  public record Result(List<LibraryReport> reports, LibraryCredit credit, MeasuredFiles models) {}
+  /**
+   * The suites, and what they show.
+   *
+   * @param warnings one for each library that has got no search
+   */
+  public record Result(List<LibraryReport> reports, LibraryCredit credit, MeasuredFiles models, List<String> warnings) {}
 
   private Libraries(LibraryContext context, LibraryOptions wishes, boolean addsLanguages) {
     this.addsLanguages = addsLanguages;
@@ -70,7 +76,7 @@ public final class Libraries {
         unjudged.stream().map(StoredLibrary::language).collect(Collectors.toSet());
     this.taken = new HashSet<>(context.sources().taken());
     this.result =
-        new Result(new ArrayList<>(), LibraryCredit.empty(context.root()), new MeasuredFiles());
+        new Result(new ArrayList<>(), LibraryCredit.empty(context.root()), new MeasuredFiles(), new ArrayList<>());
     unjudged.forEach(it -> taken.add(it.unit()));
   }
 
@@ -101,11 +107,8 @@ public final class Libraries {
     } catch (DiagnosticException e) {
       String problem = context.layout().portable(e.diagnostic().message());
       if (!context.whole().cancelled()) {
-        context
-            .user()
-            .note(
-                "warning: %s is not tested through its public interface: %s"
-                    .formatted(subject, problem));
+        result.warnings.add("warning: %s is not tested through its public interface: %s".formatted(subject, problem));
+        context.user().note(result.warnings.getLast());
       }
       return Optional.of(problem);
     } catch (RuntimeException | StackOverflowError e) {
@@ -164,7 +167,7 @@ public final class Libraries {
             : DEFAULT_MILLIS;
     Budget time = context.time(millis);
     if (!context.isForThisMachine(candidates)) {
-      if (isAsked()) {
+      if (isAsked() || context.sources().isTree()) {
         throw LibraryProgram.failure("it is built for another processor");
       }
       return;
@@ -185,31 +188,43 @@ public final class Libraries {
                             LEAST_COMPILE_MILLIS)))
             : Optional.empty();
     List<LibraryFile> files = LibraryFile.of(ofC, 0, context, compiling);
+    List<LibraryFile> programFiles = new ArrayList<>();
+    if (wants(Language.C)) {
+      attempt("a program", () -> programFiles.addAll(LibraryFile.of(context.programs(ofC), slots(files), context, compiling)));
+    }
+    int cSlots = slots(files) + slots(programFiles);
     List<LibraryFile> cppFiles = new ArrayList<>();
     if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
       attempt(
           "the C++ code",
-          () -> cppFiles.addAll(LibraryFile.of(ofCpp, slots(files), context, compiling)));
+          () -> cppFiles.addAll(LibraryFile.of(ofCpp, cSlots, context, compiling)));
     }
     DebugLog.log("the libraries are compiled after %d ms", time.elapsedMillis());
     ProjectTexts texts = new ProjectTexts(context);
     long left = Math.max(millis / 4, time.remainingMillis());
     ToDoubleFunction<List<LibraryFile>> part =
-        group -> slots(group) / (double) Math.max(1, slots(files) + slots(cppFiles));
+        group -> slots(group) / (double) Math.max(1, cSlots + slots(cppFiles));
     if (wants(Language.C)) {
       LibraryGroups.of(
               files.stream()
                   .filter(it -> !(it.hasMain() && context.isForCeedling(it.source())))
                   .toList(),
               context.sources().targets())
-          .forEach((target, group) -> runOne(target, group, texts, left, part.applyAsDouble(group)));
+          .forEach((target, group) -> runOne(new Group(target, group, List.of(), false), texts, left, part.applyAsDouble(group)));
+      LibraryGroups.of(programFiles, context.sources().targets())
+          .forEach(
+              (target, group) -> {
+                List<LibraryFile> all = LibraryGroups.withNeeded(group, files);
+                if (group.stream().anyMatch(LibraryFile::hasMain)) {
+                  runOne(new Group(target, group, all.subList(group.size(), all.size()), true), texts, left, part.applyAsDouble(group));
+                }
+              });
     }
     LibraryGroups.of(cppFiles, context.sources().targets())
         .forEach(
             (target, group) ->
                 runOne(
-                    target,
-                    LibraryGroups.withNeeded(group, files),
+                    new Group(target, LibraryGroups.withNeeded(group, files), List.of(), false),
                     texts, left, part.applyAsDouble(group)));
   }
 
@@ -221,7 +236,16 @@ public final class Libraries {
     return wishes.mode() == LibraryOptions.Mode.ON || !unjudged.isEmpty();
   }
 
-  private void runOne(String target, List<LibraryFile> group, ProjectTexts texts, long allMillis, double part) {
+  /**
+   * The files of one suite.
+   *
+   * @param linked further files that it needs. They have a suite of their own.
+   * @param isProgram whether it is a program beside the project's libraries
+   */
+  private record Group(String target, List<LibraryFile> own, List<LibraryFile> linked, boolean isProgram) {}
+
+  private void runOne(Group files, ProjectTexts texts, long allMillis, double part) {
+    List<LibraryFile> group = files.own;
     long millis = (long) (part * allMillis);
     List<String> names =
         group.stream()
@@ -231,6 +255,7 @@ public final class Libraries {
     Optional<StoredLibrary> stored =
         unjudged.stream()
             .filter(it -> it.language() == group.getFirst().language())
+            .filter(it -> it.unit().contains(OF_PROGRAM) == files.isProgram)
             .filter(
                 it ->
                     it.header().sources().stream()
@@ -241,17 +266,21 @@ public final class Libraries {
       return;
     }
     stored.ifPresent(unjudged::remove);
-    String unit = stored.map(StoredLibrary::unit).orElseGet(() -> newName(target, group));
+    String unit = stored.map(StoredLibrary::unit).orElseGet(() -> newName(files));
     attempt(
             unit,
             () -> {
+              if (files.isProgram && stored.isEmpty() && context.hasDeadline()
+                  && context.whole().remainingMillis() < LEAST_PROGRAM_MILLIS) {
+                throw LibraryProgram.failure("no time is left; give it a larger --total-budget");
+              }
               Budget share = context.time(millis);
               OpenLibrary library =
                   context.run(
                       it ->
                           it.getFirst().language() == Language.C
                               ? new CLibrary(
-                                  unit, it, choices(stored), texts, context)
+                                  unit, it, choices(stored, files.linked), texts, context)
                               : new CppLibrary(
                                   unit,
                                   it,
@@ -272,6 +301,8 @@ public final class Libraries {
                                     result.credit),
                         library));
                 result.models.add(library);
+              } else if (context.sources().isTree()) {
+                throw LibraryProgram.failure("it has no public function that a test can call");
               }
             })
         .ifPresent(problem -> stored.ifPresent(it -> notCompared(it, problem)));
@@ -286,12 +317,12 @@ public final class Libraries {
   }
 
   /** No committed test reaches a function without a stub, so a new suite may run it for real. */
-  private CLibrary.Choices choices(Optional<StoredLibrary> stored) {
+  private CLibrary.Choices choices(Optional<StoredLibrary> stored, List<LibraryFile> linked) {
     Map<String, String> stubs = new TreeMap<>(stored.map(it -> it.terms().stubs()).orElse(Map.of()));
     if (context.options().writesSuites()) {
       stubs.values().removeIf(Externals.UNEXPECTED::equals);
     }
-    return new CLibrary.Choices(fixturesIn(Language.C), wishes.tolerated(), stubs, Set.of());
+    return new CLibrary.Choices(fixturesIn(Language.C), wishes.tolerated(), stubs, Set.of(), linked);
   }
 
   private List<LibraryOptions.Fixture> fixturesIn(Language language) {
@@ -310,7 +341,9 @@ public final class Libraries {
             || library.api().has(ApiParameter.Role.CALLBACK));
   }
 
-  private String newName(String target, List<LibraryFile> group) {
+  private String newName(Group files) {
+    String target = files.target;
+    List<LibraryFile> group = files.own;
     String plain =
         (group.size() == 1 && group.getFirst().sources().size() == 1) || !context.sources().isTree()
             ? group.getFirst().source().name()
@@ -319,7 +352,7 @@ public final class Libraries {
         (target.isEmpty()
                 ? plain
                 : target.replaceFirst("^lib(.+?)\\.(so|l?a)\\b.*", "$1").replaceAll("\\W", "_"))
-            + "_library";
+            + (files.isProgram ? OF_PROGRAM : "_library");
     return IntStream.iterate(1, i -> i + 1)
         .mapToObj(i -> i == 1 ? stem : stem + i)
         .filter(taken::add)

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import java.util.stream.Collectors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +88,17 @@ public record LibraryContext(
     return LibraryGroups.candidates(
         sources.files.get().stream().filter(it -> Language.of(it.file()) == language).toList(),
         sources.targets);
+  }
+
+  /** The C files of the programs that the project delivers beside some libraries. */
+  List<ModuleSource> programs(List<ModuleSource> ofLibraries) {
+    List<ModuleSource> all =
+        sources.files.get().stream()
+            .filter(it -> Language.of(it.file()) == Language.C && !ofLibraries.contains(it) && !isForCeedling(it))
+            .filter(it -> sources.targets.apply(it).kind() == BuildTarget.Kind.PROGRAM)
+            .toList();
+    Set<BuildTarget> wanted = all.stream().filter(this::isMeasured).map(sources.targets).collect(Collectors.toSet());
+    return all.stream().filter(it -> wanted.contains(sources.targets.apply(it))).toList();
   }
 
   boolean isForThisMachine(List<ModuleSource> all) {

@@ -214,6 +214,12 @@ record LibraryFile(
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
+  /** The same object for a suite that does not measure it. */
+  LibraryFile withoutMarks() {
+    return new LibraryFile(sources, flags, headers, Optional.empty(),
+        new LibraryObject(compiled.object(), Optional.empty(), compiled.symbols(), compiled.millis()));
+  }
+
   HeaderDeclarations declarations(LibraryContext context) throws IOException {
     return HeaderDeclarations.read(context.root().resolve(source().file()), flags.original());
   }

@@ -66,7 +66,7 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
                 .orElse(0);
         List<LibraryFile> now = groups(after, language, request, slots).get(target);
         if (now != null) {
-          CLibrary.Choices choices = new CLibrary.Choices(List.of(), List.of(), Map.of(), unshared(was, now));
+          CLibrary.Choices choices = new CLibrary.Choices(List.of(), List.of(), Map.of(), unshared(was, now), List.of());
           all.add(
               new LibraryVersions(
                   new CLibrary(unit, was, choices, texts, before),
