@@ -1,11 +1,14 @@
 /* Tests the parts of the engine that need no library. EngineUnitTest.java builds and runs it. */
 #include "feedback.h"
 #include "heap.h"
+#include "input.h"
 #include "json.h"
+#include "samples.h"
 #include "scenario.h"
 #include "shadow.h"
 #include "shared.h"
 #include "thunks.h"
+#include "tolerance.h"
 #include "values.h"
 
 #include <limits.h>
@@ -21,6 +24,20 @@ const char *farkas_calls(void) {
 }
 
 unsigned long farkas_device_checksum(void) {
+  return 0;
+}
+
+/* These stand in for the sandbox. */
+long farkas_make_call(long number, const long *arguments) {
+  return syscall(number, arguments[0], arguments[1], arguments[2], arguments[3]);
+}
+
+int farkas_call_in_folder(UNUSED long number, UNUSED const long *arguments, UNUSED long *result,
+                          UNUSED const char **outside) {
+  return 0;
+}
+
+int farkas_has_folder(void) {
   return 0;
 }
 
@@ -215,6 +232,36 @@ static void changes_numbers_within_their_domains(void) {
   EXPECT(outside == 0 && changes > 900);
 }
 
+static void edits_samples(void) {
+  static text file = {(const byte *)"0123456789", 10};
+  struct argument argument = {.sample = 1};
+  seeds.files = &file;
+  add_edit(&argument, 2, 3, "ab", 2);
+  add_edit(&argument, 8, 100, "!!", 2);
+  text edited = contents_of(&argument);
+  EXPECT(edited.size == 10 && memcmp(edited.bytes, "01ab5678!!", 10) == 0);
+  remove_edit(&argument, 0);
+  EXPECT(memcmp(contents_of(&argument).bytes, "01234567!!", 10) == 0);
+  EXPECT(memcmp(file.bytes, "0123456789", 10) == 0);
+}
+
+void __ubsan_handle_add_overflow(const struct location *where);
+
+static void judges_passed_faults(void) {
+  static const struct location here = {"src/a.c", 7, 1};
+  static const struct location there = {"src/a.c", 9, 1};
+  static struct site site = {PASSED_SIGNED_OVERFLOW, "src/a.c", 7};
+  tolerance = (struct tolerance){.count = 1, .sites = &site};
+  run = (struct run){0};
+  __ubsan_handle_add_overflow(&here);
+  __ubsan_handle_add_overflow(&here);
+  judge_passed_faults();
+  EXPECT(passed.count == 1 && run.fault == NO_FAULT);
+  __ubsan_handle_add_overflow(&there);
+  judge_passed_faults();
+  EXPECT(run.fault == PASSED && tolerance.blocker->where == &there);
+}
+
 EXPORTED int main(void) {
   prepare_shared();
   reads_json();
@@ -225,5 +272,7 @@ EXPORTED int main(void) {
   edits_scenarios();
   splices_data();
   changes_numbers_within_their_domains();
+  edits_samples();
+  judges_passed_faults();
   return failures > 0;
 }
