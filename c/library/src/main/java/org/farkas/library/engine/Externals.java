@@ -22,6 +22,13 @@ public final class Externals {
   /** The name of a program's {@code main} in its suite. */
   public static final String MAIN = "farkas_other_main";
 
+  /**
+   * Gives a {@code main} that returns an int that symbol. It keeps its name in C, so it still
+   * returns zero at its end.
+   */
+  public static final String MAIN_MACRO =
+      "#define main(...) main(__VA_ARGS__) __asm__(\"" + MAIN + "\"); int main(__VA_ARGS__)\n";
+
   private static final Pattern ALLOCATOR =
       Pattern.compile(
           "malloc|calloc|realloc|reallocarray|free|strdup|strndup|aligned_alloc|posix_memalign");
@@ -72,19 +79,11 @@ public final class Externals {
     return all;
   }
 
-  /**
-   * Lines that make a file call other functions. Unlike macros, they rename nothing else, and
-   * {@code main} still returns zero at its end.
-   */
+  /** Lines that make a file call other functions. Unlike macros, they rename nothing else. */
   public static String aliases(Map<String, String> replacements) {
     return new TreeMap<>(replacements)
         .entrySet().stream()
-            .map(
-                it ->
-                    (it.getValue().equals(MAIN)
-                            ? "#pragma redefine_extname %s %s\n"
-                            : "__asm__(\"%s = %s\");\n")
-                        .formatted(it.getKey(), it.getValue()))
+            .map(it -> "__asm__(\"%s = %s\");\n".formatted(it.getKey(), it.getValue()))
             .collect(Collectors.joining());
   }
 }

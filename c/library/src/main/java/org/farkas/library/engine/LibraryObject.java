@@ -188,7 +188,7 @@ public record LibraryObject(
     if (language == Language.CPP) {
       return List.of(OtherFile.RENAMES_MAIN);
     }
-    String pragma = Externals.aliases(Map.of("main", Externals.MAIN));
+    String pragma = "#pragma redefine_extname main " + Externals.MAIN + "\n";
     return List.of("-include", Files.writeString(scratch.resolve("main.h"), pragma).toString());
   }
 

@@ -94,7 +94,7 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
         + part("tolerated", words.contains("farkas_tolerates"))
         + part("folder", words.contains("farkas_use_folder") || readsSamples)
             .replace("PROJECT_PATH", ValueText.string(LibraryTest.asBytes(project)))
-        + part("files", words.contains("farkas_file") || words.contains("farkas_write_file"))
+        + part("files", words.contains("farkas_new_file") || words.contains("farkas_write_file"))
         + part("contents", readsSamples || checksFiles)
         + part("samples", readsSamples)
         + part("written", checksFiles)

@@ -215,7 +215,7 @@ public final class TestStatements {
     String name = "\"file%d\"".formatted(++fileCount);
     Optional<SampleData> sample = SampleData.of(contents);
     if (sample.isEmpty()) {
-      return "farkas_file(%s, %s)"
+      return "farkas_new_file(%s, %s)"
           .formatted(name, ValueText.string(LibraryTest.contents(contents)));
     }
     String variable = "farkas_sample" + fileCount;

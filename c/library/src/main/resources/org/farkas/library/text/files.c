@@ -1,5 +1,5 @@
 /* Writes a string literal to a new file, and returns its name. */
-#define farkas_file(name, text) farkas_write_file(name, text, sizeof(text) - 1)
+#define farkas_new_file(name, text) farkas_write_file(name, text, sizeof(text) - 1)
 
 static __attribute__((unused)) char *farkas_write_file(const char *name, const void *bytes, size_t size)
 {

@@ -118,6 +118,7 @@ final class ProjectLibraries {
         project.files,
         project.user,
         whole,
+        whole.nowMillis(),
         ScratchFolder.create());
   }
 

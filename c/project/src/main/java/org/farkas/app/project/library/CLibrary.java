@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import java.util.regex.Pattern;
 import org.farkas.library.engine.FaultSite;
 import org.farkas.base.DiagnosticException;
 import org.farkas.library.engine.SystemStubs;
@@ -58,6 +59,8 @@ import org.jspecify.annotations.NullMarked;
 /** A C library. Its suite leads allocations and calls of the system to stubs. */
 @NullMarked
 final class CLibrary extends OpenLibrary {
+  private static final Pattern USUAL_MAIN = Pattern.compile("\\bint\\s+main\\s*\\(\\s*(\\)|(void|int|const)\\b)");
+
   final PublicInterface exposed;
   private final LibraryProgram program;
   private final UsageExamples examples;
@@ -94,7 +97,7 @@ final class CLibrary extends OpenLibrary {
       addFixture(each);
     }
     this.tolerated = choices.tolerated.stream().map(it -> it.within(context.root())).toList();
-    this.isProgram = redirects && own.stream().anyMatch(it -> it.hasMain() && it.measured().isPresent());
+    this.isProgram = redirects && own.stream().anyMatch(it -> it.hasMain() && hasUsualMain(it));
     this.externals = new LibraryExternals(files, new LibraryExternals.Terms(choices.stubs, choices.refused, redirects), context);
     this.program =
         new LibraryProgram(
@@ -116,6 +119,10 @@ final class CLibrary extends OpenLibrary {
     texts.callers().forEach(examples::read);
     this.api = api(inHeaders);
     DebugLog.log("%s has %d operations from %s", unit, api.operations().size(), exposed.headers());
+  }
+
+  private static boolean hasUsualMain(LibraryFile file) {
+    return file.measured().filter(it -> USUAL_MAIN.matcher(it.text()).find()).isPresent();
   }
 
   private void addFixture(LibraryOptions.Fixture fixture) throws IOException {
@@ -230,18 +237,15 @@ final class CLibrary extends OpenLibrary {
 
   /** The header that leads the library's calls of the system to the suite, if it needs one. */
   Optional<OutputFile> stubHeader() {
-    Map<String, String> aliases = new TreeMap<>(externals.replacements);
-    if (isProgram) {
-      aliases.put("main", Externals.MAIN);
-    }
     return Optional.of(
             Draft.file(
                 "stubs_" + unit + ".h",
                 "/* Compile each file of the library with -include and this header. Written by"
                     + " Farkas. */\n"
-                    + Externals.aliases(aliases)
+                    + Externals.aliases(externals.replacements)
+ + (isProgram ? Externals.MAIN_MACRO : "")
                     + "__attribute__((weak)) int farkas_needs_stub_header;\n"))
-        .filter(_ -> redirects && !aliases.isEmpty());
+        .filter(_ -> redirects && (isProgram || !externals.replacements.isEmpty()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.library.engine.LibraryObject;
 import java.util.function.ToDoubleFunction;
 import org.farkas.report.LibraryFunnel;
 import java.util.Map;
@@ -155,6 +156,11 @@ public final class Libraries {
         .sum();
   }
 
+  /** A file that does not compile leaves a gap in the numbers. */
+  private static int endSlot(List<LibraryFile> files) {
+    return files.stream().flatMap(it -> it.compiled().marked().stream()).mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
+  }
+
   private void runAll() {
     ProjectOptions options = context.options();
     List<ModuleSource> ofC = context.candidates(Language.C);
@@ -190,9 +196,9 @@ public final class Libraries {
     List<LibraryFile> files = LibraryFile.of(ofC, 0, context, compiling);
     List<LibraryFile> programFiles = new ArrayList<>();
     if (wants(Language.C)) {
-      attempt("a program", () -> programFiles.addAll(LibraryFile.of(context.programs(ofC), slots(files), context, compiling)));
+      attempt("a program", () -> programFiles.addAll(LibraryFile.of(context.programs(ofC), endSlot(files), context, compiling)));
     }
-    int cSlots = slots(files) + slots(programFiles);
+    int cSlots = Math.max(endSlot(files), endSlot(programFiles));
     List<LibraryFile> cppFiles = new ArrayList<>();
     if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
       attempt(
@@ -271,7 +277,7 @@ public final class Libraries {
             unit,
             () -> {
               if (files.isProgram && stored.isEmpty() && context.hasDeadline()
-                  && context.whole().remainingMillis() < LEAST_PROGRAM_MILLIS) {
+                  && context.remainingMillis() < LEAST_PROGRAM_MILLIS) {
                 throw LibraryProgram.failure("no time is left; give it a larger --total-budget");
               }
               Budget share = context.time(millis);

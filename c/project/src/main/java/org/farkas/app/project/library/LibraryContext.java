@@ -38,6 +38,7 @@ public record LibraryContext(
     EditableFiles files,
     UserInterface user,
     Budget whole,
+    long startMillis,
     ScratchFolder folder)
     implements AutoCloseable {
   /**
@@ -70,6 +71,11 @@ public record LibraryContext(
   /** Whether there is a total budget in real time. */
   boolean hasDeadline() {
     return options.totalMillis().isPresent() && !options.deterministic();
+  }
+
+  /** What is left of that budget. */
+  long remainingMillis() {
+    return options.totalMillis().orElse(Long.MAX_VALUE) - (whole.nowMillis() - startMillis);
   }
 
   Path scratch() {

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.app.run.StoredLibrary;
 import org.farkas.frontend.clang.HeaderDeclarations;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +69,10 @@ record LibraryFile(
         context
             .map(
                 new FileBatches(context).of(sources, () -> limit.map(it -> it.slice(checkMillis))),
-                it -> read(it, context, time))
+                it -> {
+                  requireTime(time);
+                  return alone(it, context, () -> read(it, context, time)).orElse(List.of());
+                })
             .stream()
             .flatMap(List::stream)
             .toList();
@@ -86,23 +90,44 @@ record LibraryFile(
             IntStream.range(0, read.size()).boxed().toList(),
             i -> {
               requireTime(time);
-              List<ModuleSource> batch = read.get(i).batch;
-              FrontEndPass.LIBRARY.countFor(context.root().resolve(batch.getFirst().file()));
-              if (read.get(i).text.isEmpty()) {
-                return unmarked(batch.getFirst(), context);
-              }
-              MeasuredSource text = read.get(i).text.orElseThrow();
-              return new LibraryFile(
-                  batch,
-                  flags(batch.getFirst(), context),
-                  headersIn(text.text()),
-                  Optional.of(text),
-                  LibraryObject.of(text, marks.get(i).orElseThrow(), context.newFolder()));
-            });
+              return alone(read.get(i).batch, context, () -> compile(read.get(i), marks.get(i), context));
+            }).stream().flatMap(Optional::stream).toList();
     if (files.stream().anyMatch(it -> it.language() == Language.CPP)) {
       requireTime(time); // most of its builds are still to come
     }
     return files;
+  }
+
+  private interface Step<T> {
+    T run() throws IOException;
+  }
+
+  /** A C file that does not compile costs only itself. Its functions count as missing. */
+  private static <T> Optional<T> alone(List<ModuleSource> batch, LibraryContext context, Step<T> step) throws IOException {
+    try {
+      return Optional.of(step.run());
+    } catch (DiagnosticException e) {
+      Path file = batch.getFirst().file();
+      if (Language.of(file) != Language.C || context.whole().cancelled() || !context.sources().isTree()
+          || e.diagnostic().message().equals(tooSlow().diagnostic().message())
+          || StoredLibrary.in(context.layout().resolve("")).stream().anyMatch(it -> it.header().sources().contains(file.toString()))) {
+        throw e;
+      }
+      context.user().note("warning: library tests leave out %s: %s"
+          .formatted(file, context.layout().portable(e.diagnostic().message()).lines().findFirst().orElse("")));
+      return Optional.empty();
+    }
+  }
+
+  private static LibraryFile compile(Read read, Optional<LibraryObject.Marked> marks, LibraryContext context) throws IOException {
+    ModuleSource first = read.batch.getFirst();
+    FrontEndPass.LIBRARY.countFor(context.root().resolve(first.file()));
+    if (read.text.isEmpty()) {
+      return unmarked(first, context);
+    }
+    MeasuredSource text = read.text.get();
+    return new LibraryFile(read.batch, flags(first, context), headersIn(text.text()), Optional.of(text),
+        LibraryObject.of(text, marks.orElseThrow(), context.newFolder()));
   }
 
   /** The text is empty for a single file in which nothing is measured. */

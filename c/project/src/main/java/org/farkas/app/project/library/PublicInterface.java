@@ -39,6 +39,7 @@ record PublicInterface(
     String prototypes) {
   private static final Pattern CONSTANT =
       Pattern.compile("(?m)^\\h*#\\h*define\\h+([A-Z]\\w*)\\h+[-(~\\dA-Z][-+~()<|\\w\\h]*+$");
+  private static final Pattern FEATURE = Pattern.compile("(?m)^\\h*#\\h*define\\h+(_(?:GNU|DEFAULT)_SOURCE)\\h*$");
   private static final Pattern MACRO_WITH_PARAMETERS =
       Pattern.compile("(?m)^\\h*#\\h*define\\h+(\\w+)\\(");
 
@@ -123,12 +124,22 @@ it -> !it.fileLocal() && defined.contains(it.name()) && !it.name().startsWith("_
   }
 
   private static String includes(List<Path> headers, UnaryOperator<Path> spelling) {
-    return SupportText.STANDARD_HEADERS
+    return features(headers) + SupportText.STANDARD_HEADERS
         + "\n"
         + headers.stream()
             .map(spelling)
             .map("#include \"%s\"\n"::formatted)
             .collect(Collectors.joining());
+  }
+
+  /** A header that asks the C library for more declarations must be heard before its first header. */
+  private static String features(List<Path> headers) {
+    return headers.stream()
+        .flatMap(it -> FEATURE.matcher(code(it)).results())
+        .map(it -> it.group(1))
+        .distinct()
+        .map("#ifndef %1$s\n#define %1$s\n#endif\n"::formatted)
+        .collect(Collectors.joining());
   }
 
   private static PublicInterface withoutHeaders(List<LibraryFile> files, LibraryContext context)

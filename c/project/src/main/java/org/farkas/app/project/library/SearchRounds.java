@@ -114,7 +114,7 @@ record SearchRounds(
     long usual = request.limits().searchMillis();
     long most =
         context.hasDeadline()
-            ? Math.max(usual, (long) (MOST_SHARE * share * context.whole().remainingMillis()))
+            ? Math.max(usual, (long) (MOST_SHARE * share * context.remainingMillis()))
             : (long) (MOST_FACTOR * usual);
     return request.with(
         request.limits().with(most, new LibrarySearch.Yield(Math.max(usual / 2, LEAST_MILLIS), (long) (most / MOST_SHARE))));
