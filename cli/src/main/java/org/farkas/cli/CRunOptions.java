@@ -2,7 +2,6 @@ package org.farkas.cli;
 
 import static org.farkas.job.options.Values.bad;
 
-import org.farkas.library.engine.FaultSite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +35,7 @@ import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
+import org.farkas.library.engine.FaultSite;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
 import org.farkas.source.FurtherArguments;

@@ -1,9 +1,8 @@
 package org.farkas.report.console;
 
-import org.farkas.report.LibraryFunnel;
-import java.util.Comparator;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.ShortList;
 import org.farkas.criteria.catalog.MutationCriterion;
 import org.farkas.report.ExistingTestRun;
+import org.farkas.report.LibraryFunnel;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;

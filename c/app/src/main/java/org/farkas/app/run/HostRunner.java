@@ -1,6 +1,5 @@
 package org.farkas.app.run;
 
-import org.farkas.emit.syntax.CharacterText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import org.farkas.app.board.RunningCommand;
 import org.farkas.base.Budget;
 import org.farkas.base.Executables;
 import org.farkas.base.ToolRun;
+import org.farkas.emit.syntax.CharacterText;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;

@@ -1,10 +1,10 @@
 package org.farkas.app.run;
 
-import java.util.Map;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.farkas.app.committed.RecordFile;
 import org.farkas.app.committed.SuiteRecord;
@@ -33,7 +33,8 @@ public record StoredLibrary(String unit, SuiteRecord record, Header header) {
    * @param tolerated the faults that the search could pass
    * @param blockers the files with faults that have kept it from targets, with their hashes
    */
-  public record Terms(Map<String, String> stubs, List<String> tolerated, Map<String, String> blockers) {}
+  public record Terms(
+      Map<String, String> stubs, List<String> tolerated, Map<String, String> blockers) {}
 
   /** The member of the header that has the terms. */
   public static final String TERMS = "terms";

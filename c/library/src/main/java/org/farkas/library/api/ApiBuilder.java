@@ -1,8 +1,5 @@
 package org.farkas.library.api;
 
-import org.farkas.testcase.scenario.Scenario;
-import java.util.function.Predicate;
-import java.util.TreeMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.emit.syntax.Declarators;
@@ -21,6 +20,7 @@ import org.farkas.library.api.ApiParameter.Domain;
 import org.farkas.library.api.ApiParameter.Role;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
 /** Gives each parameter of an interface its role, and adds the steps that are no calls of it. */
@@ -127,10 +127,18 @@ final class ApiBuilder {
                   "",
                   i -> List.of(call.simpleName() + ":" + (first + i))),
               result(call.result().type()).of(call.result()),
-              call.overload(), Optional.of(call)));
+              call.overload(),
+              Optional.of(call)));
     }
     return new LibraryApi(
-        operations, types.all, List.of(), List.of(), Map.of(), Map.of(), request.headers(), Optional.of(cpp));
+        operations,
+        types.all,
+        List.of(),
+        List.of(),
+        Map.of(),
+        Map.of(),
+        request.headers(),
+        Optional.of(cpp));
   }
 
   private void addStep(String name, Purpose purpose, ApiParameter... parameters) {
@@ -195,7 +203,7 @@ final class ApiBuilder {
             purpose,
             parameters,
             result(type.result()),
-            type.variadic() ? "with_" + further : "",
+            type.variadic() ? ApiOperation.WITH_FURTHER + further : "",
             Optional.empty()));
   }
 
@@ -319,9 +327,15 @@ final class ApiBuilder {
                     && pointer.pointee() instanceof CType.Function);
     List<ApiParameter> members =
         membersOf(record, isPublic.and(it -> !it.isArray() && !it.field().constant()));
-    ApiParameter object = parameter(Scenario.RECEIVER, new CType.Pointer(record, false, Long.BYTES));
+    ApiParameter object =
+        parameter(Scenario.RECEIVER, new CType.Pointer(record, false, Long.BYTES));
     members.stream()
-        .filter(it -> it.partner() < 0 || (it.role() != Role.LENGTH && it.role() != Role.END && it.role() != Role.CELL))
+        .filter(
+            it ->
+                it.partner() < 0
+                    || (it.role() != Role.LENGTH
+                        && it.role() != Role.END
+                        && it.role() != Role.CELL))
         .limit(MAX_ASSIGNED)
         .forEach(
             it -> {
@@ -449,6 +463,14 @@ final class ApiBuilder {
 
   private ApiParameter with(String name, CType declared, Role role, CType pointee) {
     return new ApiParameter(
-        name, declared, role, types.indexOf(pointee), -1, Domain.OPEN, List.of(), Optional.empty(), Optional.empty());
+        name,
+        declared,
+        role,
+        types.indexOf(pointee),
+        -1,
+        Domain.OPEN,
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 }

@@ -33,6 +33,8 @@ public record ApiOperation(
   /** The last parameter of a program: the file that is its standard input. */
   public static final String INPUT = "input";
 
+  static final String WITH_FURTHER = "with_";
+
   /** {@code model.h} has the same names. */
   public enum Purpose {
     /** A function of the library. */
@@ -70,6 +72,16 @@ public record ApiOperation(
   /** Whether it calls a C function with variable arguments. */
   public boolean isVariadic() {
     return cpp.isEmpty() && !overload.isEmpty();
+  }
+
+  /** How many variable arguments it passes. Its overload has a letter for each. */
+  public int furtherCount() {
+    return isVariadic() ? overload.length() - WITH_FURTHER.length() : 0;
+  }
+
+  /** The other forms of a variadic function get tests only for what these cannot reach. */
+  public boolean isUsualForm() {
+    return furtherCount() == 0 || overload.equals(WITH_FURTHER + VariableArguments.INTEGER);
   }
 
   /** Whether it runs a function of the library, which then needs tests. */

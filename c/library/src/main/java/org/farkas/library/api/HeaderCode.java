@@ -123,8 +123,8 @@ public final class HeaderCode {
   }
 
   /**
-   * The parameters of the macros that pass each of theirs to some function. A parameter has the type
-   * of the one that it is passed to.
+   * The parameters of the macros that pass each of theirs to some function. A parameter has the
+   * type of the one that it is passed to.
    */
   public SequencedMap<String, List<FunctionInfo.Parameter>> typedMacros(
       List<FunctionInfo> functions) {

@@ -1,11 +1,11 @@
 package org.farkas.library.api;
 
-import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import org.farkas.exec.library.BufferLengths;
 import org.farkas.exec.library.LengthNames;
@@ -23,11 +23,13 @@ final class LengthPairs {
 
   private LengthPairs() {}
 
-  /** A length that names its buffer comes first, then one that follows it, and then any other.
+  /**
+   * A length that names its buffer comes first, then one that follows it, and then any other.
    *
    * @param isPlain whether a pool type is a structure that callers fill
    */
-  static List<ApiParameter> of(List<ApiParameter> parameters, boolean areMembers, IntPredicate isPlain) {
+  static List<ApiParameter> of(
+      List<ApiParameter> parameters, boolean areMembers, IntPredicate isPlain) {
     List<ApiParameter> all = new ArrayList<>(parameters);
     for (int i = 1; i < all.size(); i++) {
       ApiParameter each = all.get(i);
@@ -58,7 +60,12 @@ final class LengthPairs {
                     && isLength(all.get(length + 1))));
     // In (options, argc, argv), the count belongs to the array of pointers.
     for (Role role : List.of(Role.VARIABLE, Role.OBJECT)) {
-      pair(all, (array, count) -> all.get(array).role() == role && Math.abs(array - count) == 1 && counts(all.get(count), all.get(array), isPlain));
+      pair(
+          all,
+          (array, count) ->
+              all.get(array).role() == role
+                  && Math.abs(array - count) == 1
+                  && counts(all.get(count), all.get(array), isPlain));
     }
     if (!areMembers) {
       pair(
@@ -147,7 +154,8 @@ final class LengthPairs {
       for (int length = 0; length < all.size(); length++) {
         ApiParameter buffer = all.get(at);
         ApiParameter number = all.get(length);
-        if (Set.of(Role.DATA, Role.ANY, Role.CELL, Role.OBJECT, Role.VARIABLE).contains(buffer.role())
+        if (Set.of(Role.DATA, Role.ANY, Role.CELL, Role.OBJECT, Role.VARIABLE)
+                .contains(buffer.role())
             && buffer.partner() < 0
             && (buffer.mayBeNull() || (buffer.cpp().isEmpty() && !buffer.isEmbeddedArray()))
             && !isLength(buffer)
@@ -155,7 +163,11 @@ final class LengthPairs {
             && belong.test(at, length)) {
           all.set(
               at,
-              buffer.pairedWith(length, buffer.role() == Role.OBJECT || buffer.role() == Role.VARIABLE ? buffer.role() : Role.DATA));
+              buffer.pairedWith(
+                  length,
+                  buffer.role() == Role.OBJECT || buffer.role() == Role.VARIABLE
+                      ? buffer.role()
+                      : Role.DATA));
           all.set(
               length, number.pairedWith(at, number.role() == Role.CELL ? Role.CELL : Role.LENGTH));
         }

@@ -1,14 +1,12 @@
 package org.farkas.library.api;
 
-import java.util.Set;
 import java.math.BigInteger;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.emit.syntax.Declarators;
@@ -71,7 +69,9 @@ public record LibraryApi(
             cpp.names(),
             Optional.empty());
     return new ApiBuilder(
-            new Request(List.of(), List.of(), List.of(), List.of(), names, examples, Map.of(), false, false),
+            new Request(
+                List.of(), List.of(), List.of(), List.of(), names, examples, Map.of(), false,
+                false),
             cpp.classes())
         .build(cpp);
   }
@@ -162,5 +162,4 @@ public record LibraryApi(
         .findFirst()
         .map(it -> new CType.Opaque(it.getKey(), type.sizeBytes(), type.alignBytes(), ""));
   }
-
-  }
+}

@@ -29,7 +29,8 @@ record NamedValues(HeaderDeclarations headers, UsageExamples examples) {
     boolean combines =
         used.stream().anyMatch(it -> it.contains("|")) || OF_FLAGS.matcher(number.name()).matches();
     if (number.pointee() instanceof CType.Enumeration type && !type.constants().isEmpty()) {
-      return number.choosing(combines || areBits(type.constants()) ? Domain.FLAGS : Domain.CLOSED, type.constants());
+      return number.choosing(
+          combines || areBits(type.constants()) ? Domain.FLAGS : Domain.CLOSED, type.constants());
     } else if (number.pointee().isBool()
         || number
             .integer()

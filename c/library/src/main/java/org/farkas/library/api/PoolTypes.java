@@ -226,8 +226,7 @@ final class PoolTypes {
   /** The members of a structure and of those in it, with their paths. Unions are left out. */
   static Stream<CType.Field> members(CType.Record type, String path, long offsetBits) {
     return type.fields().stream()
-        .filter(
-            it -> !type.union() && !isPrivate(it))
+        .filter(it -> !type.union() && !isPrivate(it))
         .flatMap(
             it ->
                 it.type() instanceof CType.Record inner

@@ -1,13 +1,13 @@
 package org.farkas.library.engine;
 
-import org.farkas.frontend.clang.driver.ClangTools;
-import org.farkas.base.SourceSpan;
-import org.farkas.base.json.RecordJson;
-import org.farkas.base.ToolRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.base.SourceSpan;
+import org.farkas.base.ToolRun;
+import org.farkas.base.json.RecordJson;
+import org.farkas.frontend.clang.driver.ClangTools;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds the lines of addresses in a program that has the instrumented library. */

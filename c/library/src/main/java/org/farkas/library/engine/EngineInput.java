@@ -1,30 +1,28 @@
 package org.farkas.library.engine;
 
-import java.util.stream.Stream;
-import java.util.OptionalInt;
-import org.farkas.library.text.SampleData;
-import java.util.Optional;
-import org.farkas.library.api.StructMember;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.PoolType;
+import org.farkas.library.api.StructMember;
 import org.farkas.library.engine.EngineProtocol.Argument;
 import org.farkas.library.engine.EngineProtocol.Mode;
 import org.farkas.library.engine.EngineProtocol.Place;
 import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.SampleData;
 import org.farkas.source.CType;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
@@ -80,23 +78,35 @@ final class EngineInput {
         request.samples().stream().map(EngineProtocol::hexadecimal).toList(),
         surroundings.samples().stream().map(it -> EngineProtocol.hexadecimal(it.bytes())).toList(),
         Stream.concat(
-                Stream.of(PassableFault.values()).filter(PassableFault::isDefinedByC2y).map(it -> new FaultSite(it, "", 0)),
+                Stream.of(PassableFault.values())
+                    .filter(PassableFault::isDefinedByC2y)
+                    .map(it -> new FaultSite(it, "", 0)),
                 surroundings.tolerated().stream())
-            .map(it -> new EngineProtocol.Site(it.fault(), EngineProtocol.hexadecimal(LibraryTest.asBytes(it.file())), it.line()))
+            .map(
+                it ->
+                    new EngineProtocol.Site(
+                        it.fault(),
+                        EngineProtocol.hexadecimal(LibraryTest.asBytes(it.file())),
+                        it.line()))
             .toList(),
         request.seeds().stream().map(input::seed).filter(it -> !it.steps().isEmpty()).toList());
   }
 
-  private EngineProtocol.Operation operation(
-      ApiOperation it, LibrarySearch.Request request) {
+  private EngineProtocol.Operation operation(ApiOperation it, LibrarySearch.Request request) {
     return new EngineProtocol.Operation(
         it.purpose(),
-        it.isTested() && request.needsTest().test(it.name()),
+        it.isTested() && it.isUsualForm() && request.needsTest().test(it.name()),
         it.setsUp(),
         it.isVariadic(),
+        it.furtherCount(),
         topics(it.name()),
-        it.parameters().stream().map(each -> parameter(each, isNeverNull(each) || isReceiver(it, each))).toList(),
-        parameter(it.result(), it.purpose() == ApiOperation.Purpose.ARRAY || (it.result().role() == Role.OBJECT && it.result().isByValue())));
+        it.parameters().stream()
+            .map(each -> parameter(each, isNeverNull(each) || isReceiver(it, each)))
+            .toList(),
+        parameter(
+            it.result(),
+            it.purpose() == ApiOperation.Purpose.ARRAY
+                || (it.result().role() == Role.OBJECT && it.result().isByValue())));
   }
 
   private static boolean isReceiver(ApiOperation operation, ApiParameter parameter) {
@@ -167,13 +177,24 @@ final class EngineInput {
         it.choices().stream().map(choice -> choice.value()).toList(),
         api.listTypeOf(it),
         it.member()
-            .map(each -> new EngineProtocol.Member(each.field().offsetBits(), each.widthBits(), each.union(), each.alternative()))
+            .map(
+                each ->
+                    new EngineProtocol.Member(
+                        each.field().offsetBits(),
+                        each.widthBits(),
+                        each.union(),
+                        each.alternative()))
             .orElse(new EngineProtocol.Member(0, 0, 0, 0)));
   }
 
   private static int bits(ApiParameter parameter) {
-    return parameter.member().map(StructMember::field).filter(CType.Field::bitField).map(CType.Field::bitWidth)
-        .or(() -> parameter.integer().map(CType.Int::widthBits)).orElse(Long.SIZE);
+    return parameter
+        .member()
+        .map(StructMember::field)
+        .filter(CType.Field::bitField)
+        .map(CType.Field::bitWidth)
+        .or(() -> parameter.integer().map(CType.Int::widthBits))
+        .orElse(Long.SIZE);
   }
 
   /** An example does not say which form of a variadic function it calls. */
@@ -182,7 +203,10 @@ final class EngineInput {
     return exact != null
         ? OptionalInt.of(exact)
         : IntStream.range(0, api.operations().size())
-            .filter(i -> api.operations().get(i).isVariadic() && api.operations().get(i).name().equals(step.name()))
+            .filter(
+                i ->
+                    api.operations().get(i).isVariadic()
+                        && api.operations().get(i).name().equals(step.name()))
             .filter(i -> api.operations().get(i).parameters().size() >= step.arguments().size())
             .findFirst();
   }
@@ -207,7 +231,8 @@ final class EngineInput {
         if (value == null && api.operations().get(index).isStructure()) {
           arguments.add(plain(parameters.get(k).mayBeNull() ? Mode.NULL_VALUE : Mode.VALUE, 0, ""));
           continue;
-        } else if (value instanceof ScenarioValue.Null && api.operations().get(index).purpose() == ApiOperation.Purpose.ARRAY) {
+        } else if (value instanceof ScenarioValue.Null
+            && api.operations().get(index).purpose() == ApiOperation.Purpose.ARRAY) {
           arguments.add(plain(Mode.NULL_VALUE, 0, ""));
           continue;
         }
@@ -238,8 +263,10 @@ final class EngineInput {
           data(Mode.IN_FILE, it.parts().firstEntry().getValue());
       case ScenarioValue.Composed it when SampleData.of(it).isPresent() -> data(Mode.VALUE, it);
       case ScenarioValue.Composed it
-          when it.form().equals(LibraryTest.DESCRIPTOR) && role == Role.NUMBER
-              && it.parts().get(0L) instanceof ScenarioValue.Composed file && file.parts().size() == 1 ->
+          when it.form().equals(LibraryTest.DESCRIPTOR)
+              && role == Role.NUMBER
+              && it.parts().get(0L) instanceof ScenarioValue.Composed file
+              && file.parts().size() == 1 ->
           data(Mode.IN_FILE, file.parts().firstEntry().getValue());
       case ScenarioValue.Composed it when it.form().equals(LibraryTest.WRITABLE) ->
           argument(parameter, it.parts().get(0L), mode, counted);
@@ -252,8 +279,7 @@ final class EngineInput {
               role == Role.ANY ? Mode.ITEM : mode,
               it.form().equals(LibraryTest.COUNTED));
       case ScenarioValue.Scalar it when mode == Mode.ITEM || parameter.integer().isPresent() ->
-          new Argument(
-              mode, counted, Place.NOWHERE, fitted(api.valueOf(it.text()), parameter), "");
+          new Argument(mode, counted, Place.NOWHERE, fitted(api.valueOf(it.text()), parameter), "");
       case ScenarioValue.Scalar it
           when role == Role.REAL && it.text().matches("-?\\d+(\\.\\d+(E-?\\d+)?)?") ->
           plain(Mode.VALUE, Double.doubleToLongBits(Double.parseDouble(it.text())), "");
@@ -300,10 +326,21 @@ final class EngineInput {
     if (sample.isEmpty()) {
       return plain(mode, 0, LibraryTest.contents(contents));
     }
-    return new Argument(mode, false, false, Place.NOWHERE, 0, "", false, samplePaths.indexOf(sample.get().path()),
+    return new Argument(
+        mode,
+        false,
+        false,
+        Place.NOWHERE,
+        0,
+        "",
+        false,
+        samplePaths.indexOf(sample.get().path()),
         sample.get().edits().stream()
             .filter(_ -> samplePaths.contains(sample.get().path()))
-            .map(it -> new EngineProtocol.Edit(it.at(), it.removed(), EngineProtocol.hexadecimal(it.added())))
+            .map(
+                it ->
+                    new EngineProtocol.Edit(
+                        it.at(), it.removed(), EngineProtocol.hexadecimal(it.added())))
             .toList());
   }
 }

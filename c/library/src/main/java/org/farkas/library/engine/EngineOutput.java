@@ -1,6 +1,5 @@
 package org.farkas.library.engine;
 
-import org.farkas.library.text.SampleData;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +25,7 @@ import org.farkas.library.engine.EngineProtocol.Part;
 import org.farkas.library.engine.EngineProtocol.Place;
 import org.farkas.library.engine.EngineProtocol.Step;
 import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.SampleData;
 import org.farkas.library.text.ValueText;
 import org.farkas.source.CType;
 import org.farkas.testcase.scenario.Scenario;
@@ -54,7 +54,11 @@ final class EngineOutput {
 
   private final List<LibrarySearch.Sample> samples;
 
-  private EngineOutput(LibraryApi api, LibrarySearch.Surroundings surroundings, List<Step> steps, List<Check> checks) {
+  private EngineOutput(
+      LibraryApi api,
+      LibrarySearch.Surroundings surroundings,
+      List<Step> steps,
+      List<Check> checks) {
     this.api = api;
     this.samples = surroundings.samples();
     steps.stream()
@@ -77,7 +81,8 @@ final class EngineOutput {
     }
   }
 
-  static LibraryTest test(LibraryApi api, LibrarySearch.Surroundings surroundings, EngineProtocol.Test test) {
+  static LibraryTest test(
+      LibraryApi api, LibrarySearch.Surroundings surroundings, EngineProtocol.Test test) {
     EngineOutput reader = new EngineOutput(api, surroundings, test.steps(), test.checks());
     return new LibraryTest(
         reader.scenario(test.steps()),
@@ -96,10 +101,12 @@ final class EngineOutput {
   }
 
   static FaultSite site(EngineProtocol.Site site, LibrarySearch.Surroundings surroundings) {
-    return new FaultSite(site.fault(), EngineProtocol.text(site.file()), site.line()).within(surroundings.root());
+    return new FaultSite(site.fault(), EngineProtocol.text(site.file()), site.line())
+        .within(surroundings.root());
   }
 
-  static Scenario scenario(LibraryApi api, LibrarySearch.Surroundings surroundings, List<Step> steps) {
+  static Scenario scenario(
+      LibraryApi api, LibrarySearch.Surroundings surroundings, List<Step> steps) {
     return new EngineOutput(api, surroundings, steps, List.of()).scenario(steps);
   }
 
@@ -158,7 +165,10 @@ final class EngineOutput {
           composed(LibraryTest.ITEM, counted.apply(new ScenarioValue.Scalar(Long.toString(value))));
       case IN_FILE -> {
         ScenarioValue file =
-            composed(LibraryTest.FILE, sample(argument).orElse(new ScenarioValue.Text(EngineProtocol.bytes(argument.bytes()), 0)));
+            composed(
+                LibraryTest.FILE,
+                sample(argument)
+                    .orElse(new ScenarioValue.Text(EngineProtocol.bytes(argument.bytes()), 0)));
         yield parameter.role() == Role.NUMBER ? composed(LibraryTest.DESCRIPTOR, file) : file;
       }
       case MADE -> {
@@ -184,7 +194,9 @@ final class EngineOutput {
               if (sample.isPresent()) {
                 yield object(place, parameter, sample.get());
               } else if (argument.writable() && parameter.pointee().isChar()) {
-                yield composed(LibraryTest.WRITABLE, new ScenarioValue.Text(EngineProtocol.bytes(argument.bytes()), 0));
+                yield composed(
+                    LibraryTest.WRITABLE,
+                    new ScenarioValue.Text(EngineProtocol.bytes(argument.bytes()), 0));
               }
               long width = api.sizeOf(api.types().get(parameter.type()));
               String hexadecimal = argument.bytes();
@@ -211,7 +223,12 @@ final class EngineOutput {
                 new SampleData(
                         samples.get(it).path(),
                         argument.edits().stream()
-                            .map(each -> new SampleData.Edit(each.at(), each.removed(), EngineProtocol.bytes(each.added())))
+                            .map(
+                                each ->
+                                    new SampleData.Edit(
+                                        each.at(),
+                                        each.removed(),
+                                        EngineProtocol.bytes(each.added())))
                             .toList())
                     .value());
   }
@@ -320,7 +337,8 @@ final class EngineOutput {
           case SAME -> names.getOrDefault(check.same(), "");
           case ITEM -> Long.toString(value);
           case CHECKSUM, DEVICE, LONG_FILE -> "0x%08x".formatted(value);
-          case NULL, NOT_NULL, TEXT, BYTES, CALLS, THROWS, PRINTS, FILE, IGNORED -> EngineProtocol.bytes(check.bytes());
+          case NULL, NOT_NULL, TEXT, BYTES, CALLS, THROWS, PRINTS, FILE, IGNORED ->
+              EngineProtocol.bytes(check.bytes());
         };
     if (check.kind() == LibraryTest.Kind.THROWS) {
       String type = value < 0 ? "" : api.cpp().orElseThrow().exceptions().get((int) value - 1);

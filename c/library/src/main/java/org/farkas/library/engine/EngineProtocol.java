@@ -99,6 +99,7 @@ final class EngineProtocol {
    * What a step can call.
    *
    * @param wanted whether it needs tests that show each of its outputs
+   * @param further how many of its arguments are variable ones
    * @param topics has a bit for each word of its name but the first
    */
   record Operation(
@@ -106,6 +107,7 @@ final class EngineProtocol {
       boolean wanted,
       boolean setsUp,
       boolean variadic,
+      int further,
       long topics,
       List<Parameter> parameters,
       Parameter result) {}
@@ -169,8 +171,15 @@ final class EngineProtocol {
    * @param sample the index of the file that has its data, or {@link #ABSENT}
    */
   record Argument(
-      Mode mode, boolean counted, boolean array, Place source, long value, String bytes,
-      boolean writable, int sample, List<Edit> edits) {
+      Mode mode,
+      boolean counted,
+      boolean array,
+      Place source,
+      long value,
+      String bytes,
+      boolean writable,
+      int sample,
+      List<Edit> edits) {
     Argument(Mode mode, boolean counted, Place source, long value, String bytes) {
       this(mode, counted, false, source, value, bytes, false, ABSENT, List.of());
     }
@@ -258,8 +267,15 @@ final class EngineProtocol {
    * @param code the address of a fault, or zero
    * @param passed has one element if the cause is a passed fault
    */
-  record Loss(LossCause cause, String detail, long runs, long code, List<Step> steps, List<Site> passed,
-      List<Integer> slots, List<Integer> operations) {}
+  record Loss(
+      LossCause cause,
+      String detail,
+      long runs,
+      long code,
+      List<Step> steps,
+      List<Site> passed,
+      List<Integer> slots,
+      List<Integer> operations) {}
 
   /** The message "dropped": the suite can do without a test that was printed before. */
   record Dropped(int order) {}

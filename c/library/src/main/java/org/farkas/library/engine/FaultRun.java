@@ -1,22 +1,19 @@
 package org.farkas.library.engine;
 
-import java.util.stream.Stream;
-import java.util.regex.Matcher;
-import java.util.Optional;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.ToolRun;
-import org.farkas.base.json.RecordJson;
 import org.farkas.exec.semantics.UndefinedKind;
-import org.farkas.frontend.clang.driver.ClangTools;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,7 +24,11 @@ import org.jspecify.annotations.NullMarked;
  * @param passed present if the run has gone on after it
  */
 @NullMarked
-public record FaultRun(UndefinedKind kind, boolean afterCallback, List<SourceSpan> frames, Optional<PassedFault> passed) {
+public record FaultRun(
+    UndefinedKind kind,
+    boolean afterCallback,
+    List<SourceSpan> frames,
+    Optional<PassedFault> passed) {
   private static final long TIMEOUT_MILLIS = 120_000;
   private static final Pattern START = Pattern.compile("finding \\d+ - (\\w+)");
   private static final Pattern FAULT = Pattern.compile("@fault (\\w+) ([01]) (.+)");
@@ -55,7 +56,8 @@ public record FaultRun(UndefinedKind kind, boolean afterCallback, List<SourceSpa
    * ended each, or else those that it has passed.
    */
   public static SequencedMap<String, List<FaultRun>> of(Path program) throws IOException {
-    ToolRun run = ToolRun.run(List.of(program.toString()), program.resolveSibling("log"), TIMEOUT_MILLIS);
+    ToolRun run =
+        ToolRun.run(List.of(program.toString()), program.resolveSibling("log"), TIMEOUT_MILLIS);
     SequencedMap<String, List<FaultRun>> all = new LinkedHashMap<>();
     List<FaultRun> current = new ArrayList<>();
     for (String line : run.output().lines().toList()) {
@@ -68,9 +70,16 @@ public record FaultRun(UndefinedKind kind, boolean afterCallback, List<SourceSpa
         current.clear();
         UndefinedKind kind = KINDS.get(fault.group(1));
         if (kind != null) {
-          List<Long> frames = Stream.of(fault.group(3).split(" ", -1)).map(it -> Long.parseUnsignedLong(it.substring("0x".length()), 16)).toList();
-          current.add(new FaultRun(kind, fault.group(2).equals("1"),
-              CodePlaces.of(program, frames).stream().flatMap(List::stream).toList(), Optional.empty()));
+          List<Long> frames =
+              Stream.of(fault.group(3).split(" ", -1))
+                  .map(it -> Long.parseUnsignedLong(it.substring("0x".length()), 16))
+                  .toList();
+          current.add(
+              new FaultRun(
+                  kind,
+                  fault.group(2).equals("1"),
+                  CodePlaces.of(program, frames).stream().flatMap(List::stream).toList(),
+                  Optional.empty()));
         }
       } else {
         PassedFault.of(line).map(FaultRun::of).ifPresent(current::add);
@@ -81,6 +90,10 @@ public record FaultRun(UndefinedKind kind, boolean afterCallback, List<SourceSpa
 
   private static FaultRun of(PassedFault passed) {
     FaultSite site = passed.site();
-    return new FaultRun(site.fault().kind(), false, List.of(new SourceSpan(site.file(), site.line(), 0)), Optional.of(passed));
+    return new FaultRun(
+        site.fault().kind(),
+        false,
+        List.of(new SourceSpan(site.file(), site.line(), 0)),
+        Optional.of(passed));
   }
 }

@@ -67,9 +67,7 @@ public record LibraryObject(
 
   private static final List<String> OF_LIBRARY =
       List.of(
-          "-gdwarf-4",
-          "-gline-tables-only",
-          "-fsanitize-coverage=func,inline-bool-flag,trace-cmp");
+          "-gdwarf-4", "-gline-tables-only", "-fsanitize-coverage=func,inline-bool-flag,trace-cmp");
 
   /** A C library goes on after the {@linkplain PassableFault faults} that these checks find. */
   private static final String PASSABLE =
@@ -92,6 +90,15 @@ public record LibraryObject(
               .collect(Collectors.joining("", "[undefined]\n", "")),
           "-fsanitize-coverage-ignorelist=",
           "fun:_ZNSt*\nfun:_ZNKSt*\nfun:_ZSt*\nfun:_ZN9__gnu_cxx*\nfun:_ZNK9__gnu_cxx*\n");
+
+  private static final String C_HOOKS =
+      """
+      #pragma redefine_extname main %s
+      void farkas_guard_arguments(void *);
+      #define __builtin_va_start(list, ...) \\
+        (__builtin_va_start(list, __VA_ARGS__), farkas_guard_arguments(list))
+      """
+          .formatted(Externals.MAIN);
 
   private static final String C_SWITCH =
       "extern _Bool __farkas_switch_on(int);\n#define %s(k) __farkas_switch_on(%d + k)\n";
@@ -180,16 +187,18 @@ public record LibraryObject(
       Path list = scratch.resolve(each.getKey().replaceAll("\\W", ""));
       flags.add(each.getKey() + Files.writeString(list, each.getValue()));
     }
-    flags.addAll(List.of(OtherFile.RENAMES_MAIN, "-fdata-sections", "-ferror-limit=0", "-x", "c++"));
+    flags.addAll(
+        List.of(OtherFile.RENAMES_MAIN, "-fdata-sections", "-ferror-limit=0", "-x", "c++"));
     return flags;
   }
 
-  private static List<String> renamingMain(Language language, Path scratch) throws IOException {
-    if (language == Language.CPP) {
-      return List.of(OtherFile.RENAMES_MAIN);
-    }
-    String pragma = "#pragma redefine_extname main " + Externals.MAIN + "\n";
-    return List.of("-include", Files.writeString(scratch.resolve("main.h"), pragma).toString());
+  /**
+   * The flags that rename {@code main}. In C, they also show each list of arguments to the search.
+   */
+  private static List<String> hooks(Language language, Path scratch) throws IOException {
+    return language == Language.CPP
+        ? List.of(OtherFile.RENAMES_MAIN)
+        : List.of("-include", Files.writeString(scratch.resolve("hooks.h"), C_HOOKS).toString());
   }
 
   private static String ending(MeasuredSource source) {
@@ -205,13 +214,22 @@ public record LibraryObject(
     if (Language.of(file) == Language.CPP) {
       return compile(file, flags, ofCpp(scratch), scratch.resolve(CHECKED));
     }
-    List<String> all = Stream.of(flags, OF_LIBRARY, renamingMain(Language.C, scratch)).flatMap(List::stream).toList();
+    List<String> all =
+        Stream.of(flags, OF_LIBRARY, hooks(Language.C, scratch)).flatMap(List::stream).toList();
     Path code = scratch.resolve("checked.ll");
     require(
         run(
             file,
             all,
-            List.of("-fno-sanitize-trap=" + PASSABLE, "-fsanitize-recover=" + PASSABLE, "-x", "c", "-S", "-emit-llvm", "-Xclang", "-disable-llvm-passes"),
+            List.of(
+                "-fno-sanitize-trap=" + PASSABLE,
+                "-fsanitize-recover=" + PASSABLE,
+                "-x",
+                "c",
+                "-S",
+                "-emit-llvm",
+                "-Xclang",
+                "-disable-llvm-passes"),
             code));
     Files.writeString(
         code,
@@ -247,7 +265,8 @@ public record LibraryObject(
           expanded(
                   file,
                   flagsOf(source),
-                  Stream.concat(OF_MUTANTS.stream(), renamingMain(source.language(), scratch).stream()).toList(),
+                  Stream.concat(OF_MUTANTS.stream(), hooks(source.language(), scratch).stream())
+                      .toList(),
                   object,
                   Math.min(time.remainingMillis(), NativeBuild.TIMEOUT_MILLIS))
               .run();

@@ -1,10 +1,10 @@
 package org.farkas.library.engine;
 
-import java.util.HashMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
@@ -160,7 +159,8 @@ public final class LibraryProgram {
     List<String> refused = new ArrayList<>();
     replacements.forEach(
         (symbol, stub) -> {
-          if (stub.equals(Externals.UNEXPECTED) || (SystemStubs.isStub(stub) && !hasStub.test(stub))) {
+          if (stub.equals(Externals.UNEXPECTED)
+              || (SystemStubs.isStub(stub) && !hasStub.test(stub))) {
             refused.add(symbol);
           } else {
             all.add("-Wl,--defsym=__wrap_%s=%s".formatted(symbol, stub));
@@ -182,7 +182,8 @@ public final class LibraryProgram {
         symbols,
         _ -> {
           try {
-            return LibraryObject.plain(text, List.of(), Files.createTempDirectory(scratch, "refusals"));
+            return LibraryObject.plain(
+                text, List.of(), Files.createTempDirectory(scratch, "refusals"));
           } catch (IOException e) {
             throw NativeBuild.scratchFailure(scratch, e);
           }
@@ -240,7 +241,8 @@ public final class LibraryProgram {
       List<String> inputs =
           List.of(LibraryObject.plain(text, List.of(), scratch).toString(), "-Wl,--no-demangle");
       missing.retainAll(
-          NativeBuild.undefined(linked(inputs, flags, scratch.resolve("probe"), toolchain, cpp).output()));
+          NativeBuild.undefined(
+              linked(inputs, flags, scratch.resolve("probe"), toolchain, cpp).output()));
     }
     return missing;
   }
@@ -258,7 +260,12 @@ public final class LibraryProgram {
     return program;
   }
 
-  private static ToolRun linked(List<String> inputs, List<String> libraries, Path program, BuildToolchain toolchain, boolean cpp) {
+  private static ToolRun linked(
+      List<String> inputs,
+      List<String> libraries,
+      Path program,
+      BuildToolchain toolchain,
+      boolean cpp) {
     Path scratch = program.resolveSibling("");
     return new SuiteCompiler(
             _ -> List.of(),
@@ -267,6 +274,10 @@ public final class LibraryProgram {
             cpp ? SuiteCompiler.Variant.FRAMEWORK : SuiteCompiler.Variant.PLAIN,
             scratch,
             scratch)
-        .link(inputs, Stream.concat(libraries.stream(), cpp ? Stream.of("-lstdc++", "-ldl") : Stream.empty()).toList(), program);
+        .link(
+            inputs,
+            Stream.concat(libraries.stream(), cpp ? Stream.of("-lstdc++", "-ldl") : Stream.empty())
+                .toList(),
+            program);
   }
 }

@@ -1,9 +1,5 @@
 package org.farkas.library.engine;
 
-import org.farkas.base.SourceSpan;
-import java.util.Map;
-import java.util.Optional;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,9 +8,12 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -23,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
+import org.farkas.base.SourceSpan;
 import org.farkas.base.ToolRun;
 import org.farkas.base.json.RecordJson;
 import org.farkas.library.api.LibraryApi;
@@ -75,7 +75,8 @@ public final class LibrarySearch {
    * @param hasFolder whether the suite can give a test real files
    * @param samples the shorter ones first
    */
-  public record Surroundings(Path root, boolean hasFolder, List<Sample> samples, List<FaultSite> tolerated) {}
+  public record Surroundings(
+      Path root, boolean hasFolder, List<Sample> samples, List<FaultSite> tolerated) {}
 
   /**
    * The discarded runs with one cause.
@@ -85,8 +86,15 @@ public final class LibrarySearch {
    * @param slots those that only such runs have reached
    * @param functions most of their lost calls have this cause
    */
-  public record Loss(LossCause cause, String detail, long runs, Optional<SourceSpan> where, Optional<FaultSite> passed,
-      Optional<Scenario> example, BitSet slots, Set<String> functions) {}
+  public record Loss(
+      LossCause cause,
+      String detail,
+      long runs,
+      Optional<SourceSpan> where,
+      Optional<FaultSite> passed,
+      Optional<Scenario> example,
+      BitSet slots,
+      Set<String> functions) {}
 
   /**
    * How long it runs.
@@ -106,7 +114,16 @@ public final class LibrarySearch {
       Yield byYield) {
     /** The same with another most time for the search itself. */
     public Limits with(long mostMillis, Yield rule) {
-      return new Limits(seed, workers, counted, mostMillis, patienceMillis, polishMillis, strengthenMillis, allowance, rule);
+      return new Limits(
+          seed,
+          workers,
+          counted,
+          mostMillis,
+          patienceMillis,
+          polishMillis,
+          strengthenMillis,
+          allowance,
+          rule);
     }
 
     long allMillis() {
@@ -136,7 +153,8 @@ public final class LibrarySearch {
       Surroundings surroundings,
       boolean compares) {
     public Request with(Limits other) {
-      return new Request(other, slots, wanted, mutants, needsTest, words, samples, seeds, surroundings, compares);
+      return new Request(
+          other, slots, wanted, mutants, needsTest, words, samples, seeds, surroundings, compares);
     }
 
     /** The same for a program with two versions, which returns the tests on which they differ. */
@@ -202,10 +220,13 @@ public final class LibrarySearch {
     }
     LibraryProgram.require(run, "its search cannot run");
     List<JsonNode> lines = run.output().lines().map(RecordJson::tree).toList();
-    return result(api, request.surroundings(), lines, losses(engine, api, request.surroundings(), lines));
+    return result(
+        api, request.surroundings(), lines, losses(engine, api, request.surroundings(), lines));
   }
 
-  private static List<Loss> losses(Path engine, LibraryApi api, Surroundings surroundings, List<JsonNode> lines) throws IOException {
+  private static List<Loss> losses(
+      Path engine, LibraryApi api, Surroundings surroundings, List<JsonNode> lines)
+      throws IOException {
     List<EngineProtocol.Loss> all = messages(lines, "loss", EngineProtocol.Loss.class).toList();
     List<Long> codes = all.stream().map(EngineProtocol.Loss::code).filter(it -> it != 0).toList();
     List<List<SourceSpan>> places = CodePlaces.of(engine, codes);
@@ -219,9 +240,13 @@ public final class LibrarySearch {
               each.cause(),
               EngineProtocol.text(each.detail()),
               each.runs(),
-              index < 0 || index >= places.size() ? Optional.empty() : places.get(index).stream().findFirst(),
+              index < 0 || index >= places.size()
+                  ? Optional.empty()
+                  : places.get(index).stream().findFirst(),
               each.passed().stream().map(it -> EngineOutput.site(it, surroundings)).findFirst(),
-              Optional.of(each.steps()).filter(it -> !it.isEmpty()).map(it -> EngineOutput.scenario(api, surroundings, it)),
+              Optional.of(each.steps())
+                  .filter(it -> !it.isEmpty())
+                  .map(it -> EngineOutput.scenario(api, surroundings, it)),
               slots,
               names(api, each.operations())));
     }
@@ -229,10 +254,13 @@ public final class LibrarySearch {
   }
 
   private static Set<String> names(LibraryApi api, List<Integer> operations) {
-    return operations.stream().map(it -> api.operations().get(it).name()).collect(Collectors.toSet());
+    return operations.stream()
+        .map(it -> api.operations().get(it).name())
+        .collect(Collectors.toSet());
   }
 
-  private static Result result(LibraryApi api, Surroundings surroundings, List<JsonNode> lines, List<Loss> losses) {
+  private static Result result(
+      LibraryApi api, Surroundings surroundings, List<JsonNode> lines, List<Loss> losses) {
     Set<Integer> dropped =
         messages(lines, "dropped", EngineProtocol.Dropped.class)
             .map(EngineProtocol.Dropped::order)
@@ -261,7 +289,9 @@ public final class LibrarySearch {
             new BitSet(),
             new BitSet(),
             summaries.stream().mapToInt(EngineProtocol.Summary::unpolished).sum(),
- successes, losses, summaries.stream().anyMatch(EngineProtocol.Summary::unfinished));
+            successes,
+            losses,
+            summaries.stream().anyMatch(EngineProtocol.Summary::unfinished));
     for (EngineProtocol.Summary summary : summaries) {
       DebugLog.log("library search: %s", summary.statistics());
       summary.killed().forEach(result.killed::set);

@@ -34,7 +34,8 @@ public record PassedFault(int test, FaultSite site, String function, int argumen
   /** What has happened, if the kind does not say it all; else empty. */
   public String detail() {
     return switch (site.fault()) {
-      case NULL_FOR_NO_BYTES -> "%s gets NULL as argument %d (size 0)".formatted(function, argument);
+      case NULL_FOR_NO_BYTES ->
+          "%s gets NULL as argument %d (size 0)".formatted(function, argument);
       case NULL_ARGUMENT -> "a function gets NULL as argument " + argument;
       default -> "";
     };

@@ -80,7 +80,8 @@ record LibraryInputs(LibraryTest test) {
         .forEach(
             (name, value) ->
                 words(value)
-                    .filter(_ -> !(step.name().equals("main") && value instanceof ScenarioValue.Null))
+                    .filter(
+                        _ -> !(step.name().equals("main") && value instanceof ScenarioValue.Null))
                     .ifPresent(
                         it ->
                             all.add(

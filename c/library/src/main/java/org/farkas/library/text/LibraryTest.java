@@ -1,10 +1,10 @@
 package org.farkas.library.text;
 
-import java.util.Set;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
@@ -67,7 +67,8 @@ public record LibraryTest(
    * One check.
    *
    * @param variable empty for the result of the step, and for the surroundings
-   * @param member empty for the whole; of an exception, its class; of printed text, its stream; of a file, its name
+   * @param member empty for the whole; of an exception, its class; of printed text, its stream; of
+   *     a file, its name
    * @param value a number, the name of a variable, or data with one byte in each char
    * @param sizeBytes of data; of printed text, 0 unless the value is only its start
    */
@@ -106,7 +107,10 @@ public record LibraryTest(
   public boolean givesFiles() {
     return scenario.operations().stream()
         .flatMap(it -> it.arguments().values().stream())
-        .anyMatch(it -> it instanceof ScenarioValue.Composed each && Set.of(FILE, DESCRIPTOR).contains(each.form()));
+        .anyMatch(
+            it ->
+                it instanceof ScenarioValue.Composed each
+                    && Set.of(FILE, DESCRIPTOR).contains(each.form()));
   }
 
   public boolean checksSomething() {
@@ -128,7 +132,8 @@ public record LibraryTest(
         left.add(new Expectation(it.step, it.variable, it.member, Kind.IGNORED, "", 0));
       }
     }
-    return new LibraryTest(scenario, List.copyOf(left), key, succeeds, keepsBlocks, keepsState, usesFolder, tolerated);
+    return new LibraryTest(
+        scenario, List.copyOf(left), key, succeeds, keepsBlocks, keepsState, usesFolder, tolerated);
   }
 
   /** Calls without checks; the last one is the key. */
@@ -138,7 +143,14 @@ public record LibraryTest(
 
   public static LibraryTest unchecked(Scenario scenario, boolean usesFolder) {
     return new LibraryTest(
-        scenario, List.of(), scenario.operations().size() - 1, false, true, true, usesFolder, List.of());
+        scenario,
+        List.of(),
+        scenario.operations().size() - 1,
+        false,
+        true,
+        true,
+        usesFolder,
+        List.of());
   }
 
   /**

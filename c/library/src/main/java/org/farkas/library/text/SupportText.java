@@ -1,7 +1,5 @@
 package org.farkas.library.text;
 
-import org.farkas.library.api.ApiOperation.Purpose;
-import org.farkas.base.text.CLexer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -9,12 +7,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
+import org.farkas.base.text.CLexer;
 import org.farkas.library.api.ApiOperation;
+import org.farkas.library.api.ApiOperation.Purpose;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
 import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
-import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,13 +35,23 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
   public static final String MUTATED = "farkas_mutated_";
 
   private static final List<String> SYSTEM_PARTS =
-      Stream.of("error", "null", "zero", "ready", "poll", "random", "entropy", "time", "zone", "locale", "paths", "temporary", "socket", "unexpected")
+      Stream.of(
+              "error",
+              "null",
+              "zero",
+              "ready",
+              "poll",
+              "random",
+              "entropy",
+              "time",
+              "zone",
+              "locale",
+              "paths",
+              "temporary",
+              "socket",
+              "unexpected")
           .map(it -> part("system/" + it, true))
           .toList();
-
-  /** A variadic function that reads beyond its arguments gets values that vary between runs. */
-  private static final String SURPLUS =
-      ", farkas_surplus".repeat(6) + ", (double)farkas_surplus".repeat(2);
 
   private static final String OF_ENGINE =
       """
@@ -52,7 +61,6 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
       void farkas_free(void *), farkas_fail_allocation(int), farkas_note(long), farkas_unusable(void);
       long farkas_item_number(const void *);
       extern int farkas_observing, farkas_mutating;
-      extern long farkas_surplus;
       #define abort farkas_unusable
       """;
 
@@ -75,7 +83,9 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
             .collect(Collectors.joining());
   }
 
-  /** Whether the search has a function that a suite uses as a stub. A committed one may have others. */
+  /**
+   * Whether the search has a function that a suite uses as a stub. A committed one may have others.
+   */
   public boolean defines(String stub) {
     return SYSTEM_PARTS.stream().anyMatch(it -> it.contains(stub + "("))
         || api.fakes().stream().anyMatch(it -> it.name().equals(stub));
@@ -130,7 +140,9 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
             api.operations().stream().filter(this::isOfLibrary).map(ApiOperation::name),
             api.macros().values().stream().flatMap(Set::stream))
         .distinct()
-        .map(it -> "extern __typeof__(%1$s) %2$s%1$s __attribute__((weak));\n".formatted(it, MUTATED))
+        .map(
+            it ->
+                "extern __typeof__(%1$s) %2$s%1$s __attribute__((weak));\n".formatted(it, MUTATED))
         .forEach(out::append);
     if (api.has(Purpose.PROGRAM)) {
       out.append(
@@ -193,10 +205,7 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
               ? "*(%s)%s".formatted(api.declare(each.declared(), "*"), word)
               : needsCasts ? "((%s)%s)".formatted(api.declare(each.declared(), ""), word) : word);
     }
-    String value =
-        "%s(%s%s)"
-            .formatted(
-                operation.name(), String.join(", ", arguments), operation.isVariadic() ? SURPLUS : "");
+    String value = "%s(%s)".formatted(operation.name(), String.join(", ", arguments));
     if (isOfLibrary(operation)) {
       value =
           "farkas_mutating && %1$s%2$s ? %1$s%3$s : %3$s"

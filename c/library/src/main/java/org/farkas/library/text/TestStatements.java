@@ -1,6 +1,5 @@
 package org.farkas.library.text;
 
-import org.farkas.library.api.ApiOperation.Purpose;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.library.api.ApiOperation;
+import org.farkas.library.api.ApiOperation.Purpose;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
 import org.farkas.library.api.LibraryApi;
@@ -380,7 +380,9 @@ public final class TestStatements {
           + (check.member().startsWith("[") ? "" : values.contains(name) ? "." : "->")
           + check.member();
     }
-    return maker(name).role() == Role.STREAM ? name + "_data" : samples.contains(name) ? pointer(name) : name;
+    return maker(name).role() == Role.STREAM
+        ? name + "_data"
+        : samples.contains(name) ? pointer(name) : name;
   }
 
   /** The text before the checked expression, and that after it. */

@@ -190,7 +190,8 @@ public final class TestTitles {
       case NULL -> Optional.of(Circumstance.NULL);
       case ITEM -> Optional.of("item " + check.value());
       case TEXT -> Optional.of(Wording.text(check.value()));
-      case NOT_NULL, BYTES, CHECKSUM, CALLS, DEVICE, THROWS, PRINTS, FILE, LONG_FILE, IGNORED -> Optional.empty();
+      case NOT_NULL, BYTES, CHECKSUM, CALLS, DEVICE, THROWS, PRINTS, FILE, LONG_FILE, IGNORED ->
+          Optional.empty();
     };
   }
 }

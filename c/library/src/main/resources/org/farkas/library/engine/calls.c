@@ -23,7 +23,8 @@ enum { REFERENCE_BYTES = __builtin_offsetof(struct argument, size) };
 
 static int is_usable(const struct operation *operation) {
   const struct type *made = &library.types[operation->parameters[RESULT].type];
-  return operation->purpose != ZEROED || operation->count > 0 || (made->written == 0 && shared->runs > WARM_UP_RUNS);
+  return operation->purpose != ZEROED || operation->count > 0
+         || (made->written == 0 && shared->runs > WARM_UP_RUNS);
 }
 
 int choose_object(const struct scenario *scenario, int at, struct step *step, int k) {

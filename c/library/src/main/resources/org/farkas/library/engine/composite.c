@@ -29,7 +29,7 @@ static int is_embedded(const struct parameter *member) {
 static int is_zero(const struct step *step, int k) {
   const struct argument *argument = &step->arguments[k];
   const struct parameter *member = parameter_of(step, k);
-  return is_embedded(member)     ? argument->size == 0
+  return is_embedded(member)      ? argument->size == 0
          : member->role == LENGTH ? 1
          : member->role < DATA    ? argument->mode == VALUE && argument->value == 0
                                   : argument->mode == NULL_VALUE;
@@ -113,7 +113,8 @@ static void *make_array(const struct step *step) {
     if (argument->mode == NULL_VALUE) {
       continue;
     }
-    next = mempcpy(next, element->is_list ? &call.values[k] : call.values[k].pointer, element->size);
+    next =
+        mempcpy(next, element->is_list ? &call.values[k] : call.values[k].pointer, element->size);
     if (argument->mode == VALUE && parameter_of(step, k)->type == TEXT_TYPE
         && texts.count < MAX_TEXTS) {
       texts.all[texts.count++] = (struct listed_text){

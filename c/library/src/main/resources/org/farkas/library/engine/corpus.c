@@ -75,9 +75,8 @@ int is_wanted(int goal) {
 }
 
 int cost_of(const struct scenario *scenario) {
-  int cost =
-      ODDITY_COST * run.oddities + FAILED_CALL_COST * run.failures + run.work / WORK_PER_COST
-      + TOLERATED_COST * (passed.count > 0);
+  int cost = ODDITY_COST * run.oddities + FAILED_CALL_COST * run.failures + run.work / WORK_PER_COST
+             + TOLERATED_COST * (passed.count > 0);
   for (const struct step *step = scenario->steps, *end = step + body_size(scenario); step < end;
        step++) {
     cost += STEP_COST + (step->times > 1) * LOOP_COST + injects_failure(step) * FAILURE_COST;

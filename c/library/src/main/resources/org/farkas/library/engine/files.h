@@ -27,7 +27,8 @@ long open_for_descriptor(int file);
 /* Answers a call of a C++ library that has a path. */
 long open_given_file(int reads, const char *path);
 
-/* A parameter is a path if the library looks for a file of its text, which no other argument has. */
+/* A parameter is a path if the library looks for a file of its text, which no other argument has.
+ */
 void learn_path(const char *path);
 
 /* A parameter is a descriptor if the library uses its number as one. */

@@ -27,8 +27,8 @@ void *fault_place(void) {
 
 int is_about_null(void) {
   int kind = run.fault == PASSED ? (int)tolerance.blocker->kind : -1;
-  return run.fault == NULL_POINTER || kind == PASSED_NULL_ARGUMENT || kind >= PASSED_NULL_FOR_NO_BYTES
-         || kind == PASSED_POINTER_OVERFLOW;
+  return run.fault == NULL_POINTER || kind == PASSED_NULL_ARGUMENT
+         || kind >= PASSED_NULL_FOR_NO_BYTES || kind == PASSED_POINTER_OVERFLOW;
 }
 
 /* Tells whether the last call has left a state, or a buffer whose end it was told. */

@@ -144,6 +144,7 @@ static void read_operation(struct operation *operation, const struct json *json)
   operation->wanted = json_flag(json, "wanted");
   operation->sets_up = json_flag(json, "setsUp");
   operation->is_variadic = json_flag(json, "variadic");
+  operation->further_count = json_number(json, "further");
   operation->topics = json_number(json, "topics");
   JSON_EACH(each, limited_array(json, "parameters", MAX_PARAMETERS)) {
     read_parameter(&operation->parameters[operation->count++], each);

@@ -12,8 +12,8 @@ static int mark_from(byte *start, size_t size, int only_of_system) {
     for (struct block *each = heap.blocks + heap.first_block;
          in_heap(*at) && *at >= HEAP + heap.start && each < heap.blocks + heap.block_count;
          each++) {
-      if ((size_t)(*at - each->start) < each->size && each->live && !each->of_test
-          && !each->marked && (!only_of_system || each->allocator == BY_SYSTEM)) {
+      if ((size_t)(*at - each->start) < each->size && each->live && !each->of_test && !each->marked
+          && (!only_of_system || each->allocator == BY_SYSTEM)) {
         each->marked = 1;
         count += 1 + mark_from(each->start, each->size, only_of_system);
       }

@@ -91,7 +91,8 @@ static void learn_array(const struct step *step) {
       each->role = DATA;
     }
     int size = each->role == VARIABLE ? (int)sizeof(void *) : library.types[each->type].size;
-    if ((each->role == OBJECT || each->role == VARIABLE) && call.passed[k] && !call.passed[k]->is_array
+    if ((each->role == OBJECT || each->role == VARIABLE) && call.passed[k]
+        && !call.passed[k]->is_array
         && (size_t)(run.address - call.values[k].pointer - size) < (size_t)size) {
       each->is_array = 1;
     }
@@ -115,8 +116,8 @@ static void learn_bound(struct scenario *scenario) {
                <= (size_t)(farkas_lengths[k] + 1) * library.types[each->type].size) {
       buffer = k;
     }
-    if (each->role == NUMBER && !each->is_path && each->domain == OPEN && each->bound_votes < BOUND_VOTES
-        && one_in(++found)) {
+    if (each->role == NUMBER && !each->is_path && each->domain == OPEN
+        && each->bound_votes < BOUND_VOTES && one_in(++found)) {
       number = k;
     }
   }

@@ -99,7 +99,10 @@ int new_element(struct scenario *scenario, int at, struct step *step, int k, int
     step->arguments[k] = (struct argument){.value = one_in(4) ? USUAL_ROOM : !one_in(3)};
     return at;
   }
-  int is_listed = k == MAX_LISTED ? one_in(2) : k < 2 ? !one_in(4) : k == 2 ? one_in(2) : one_in(10);
+  int is_listed = k == MAX_LISTED ? one_in(2)
+                  : k < 2         ? !one_in(4)
+                  : k == 2        ? one_in(2)
+                                  : one_in(10);
   if (!is_listed) {
     step->arguments[k] = (struct argument){.mode = NULL_VALUE};
     return at;

@@ -35,7 +35,8 @@ void prepare_losses(void);
 /* Counts the last run, which has ended in a fault. Returns how many slots are new for its cause. */
 int note_failed_run(struct scenario *scenario);
 
-/* Counts a scenario that runs but cannot be kept. It would have given the corpus its needed goals. */
+/* Counts a scenario that runs but cannot be kept. It would have given the corpus its needed goals.
+ */
 void note_refused_entry(struct scenario *scenario, enum cause cause);
 
 #endif

@@ -60,6 +60,9 @@ _Noreturn void end_with(enum fault kind, UNUSED const void *address, void **fram
 void compared(UNUSED const void *left, UNUSED size_t left_size, UNUSED const void *right,
               UNUSED size_t right_size) {}
 
+/* The suite itself passes the variable arguments. */
+EXPORTED void farkas_guard_arguments(void) {}
+
 #define IGNORED(name) \
   EXPORTED void __sanitizer_cov_trace_##name(void) {}
 

@@ -6,4 +6,3 @@
 int checks_objects(void) {
   return is_in_test();
 }
-

@@ -123,6 +123,7 @@ struct operation {
   int wanted;
   int sets_up;
   int is_variadic;
+  int further_count; /* So many of its arguments are variable ones. */
   int count;
   uint64_t topics; /* Each word of its name but the first has a bit. */
   /* These count the examined and the printed mismatches of values and of faults. */

@@ -83,7 +83,8 @@ static text other_data(int type) {
   for (int i = 0, sizes = 0; i < entry->count; i++, step = next_packed(step)) {
     FOR_PARAMETERS(step) {
       int size = step->arguments[k].size;
-      if (has_bytes(step, k) && !step->arguments[k].sample && parameter_of(step, k)->type == type && is_drawn(&sizes, size)) {
+      if (has_bytes(step, k) && !step->arguments[k].sample && parameter_of(step, k)->type == type
+          && is_drawn(&sizes, size)) {
         chosen = (text){step->arguments[k].bytes, size};
       }
     }
@@ -102,8 +103,8 @@ static int choose_argument(const struct scenario *scenario, int favoured_id, int
       int size = step->arguments[k].sample ? WEIGHED_BYTES : step->arguments[k].size;
       int weight = role == NOTHING || role == LENGTH || role == END ? 0
                    : has_bytes(step, k) ? DATA_WEIGHT + BYTE_WEIGHT * MIN(size, WEIGHED_BYTES)
-                   : role == NUMBER ? NUMBER_WEIGHT
-                                    : OTHER_WEIGHT;
+                   : role == NUMBER     ? NUMBER_WEIGHT
+                                        : OTHER_WEIGHT;
       weight *=
           (step->id == favoured_id ? 4 : 1) * (operation_of(step)->purpose == LITERAL ? 1 : 3);
       if (is_drawn(&weights, weight)) {
@@ -128,7 +129,8 @@ static void change_argument(struct scenario *scenario) {
     change_list(scenario, at);
   } else if (has_bytes(step, k) && !one_in(16)) {
     text other = one_in(2) ? other_data(parameter->type) : (text){0};
-    (step->arguments[k].sample ? change_sample : change_data)(&step->arguments[k], parameter, other);
+    (step->arguments[k].sample ? change_sample : change_data)(&step->arguments[k], parameter,
+                                                              other);
   } else if (parameter->role == NUMBER && !parameter->is_path && !one_in(6)) {
     step->arguments[k].value = changed_number(parameter, step->arguments[k].value);
   } else {

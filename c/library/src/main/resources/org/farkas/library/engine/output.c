@@ -125,7 +125,10 @@ static void put_check(const struct observation *each) {
   put_place("subject", each->id, each->part);
   put_member(each->part == FILE_PART ? WHOLE : each->field);
   json_put_string(&line, "kind", check_names[each->kind]);
-  json_put_number(&line, "value", is_same || prints ? 0 : name_size ? (uint32_t)each->value : each->value);
+  json_put_number(&line, "value",
+                  is_same || prints ? 0
+                  : name_size       ? (uint32_t)each->value
+                                    : each->value);
   json_put_number(&line, "size", size);
   json_put_bytes(&line, "bytes", each->bytes + name_size,
                  each->kind == HAS_CHECKSUM ? 0 : each->size - name_size);

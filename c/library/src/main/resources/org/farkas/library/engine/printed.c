@@ -81,7 +81,8 @@ void observe_printed(const struct step *step) {
     size = line_end + 1 - all->start;
   }
   if (size > 0) {
-    observe(step->id, PRINTS_PART, WHOLE, PRINTS, 2 * stream + (size < all->size), all->start, size);
+    observe(step->id, PRINTS_PART, WHOLE, PRINTS, 2 * stream + (size < all->size), all->start,
+            size);
   }
 }
 

@@ -68,7 +68,8 @@ int run_program(const struct step *step) {
     word arguments[] = {{count}, {.pointer = words}, {.pointer = variables}};
     word result;
     errno = 0;
-    (farkas_mutating ? language.mutated_thunks : farkas_thunks)[step->operation](arguments, &result);
+    (farkas_mutating ? language.mutated_thunks : farkas_thunks)[step->operation](arguments,
+                                                                                 &result);
     exit(result.number);
   }
   program.is_running = 0;

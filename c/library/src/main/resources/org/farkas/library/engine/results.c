@@ -40,13 +40,15 @@ void update_objects(struct step *step, word result, int failed, int freed) {
     int is_new = step->arguments[k].mode == VALUE;
     int shows = 0;
     /* One test shows how the call combines several elements. */
-    if (object && object->filled > 1 && !failed) {
+    if (object && object->filled > 1 && !failed
+        && (parameter->partner >= 0 || parameter->is_array)) {
       farkas_note(step->operation << 8 | (SEVERAL_ELEMENTS + k));
     }
     if (object && parameter->moves) {
       object->state = CONSUMED;
     }
-    if (!object || parameter->by_value || (object->is_array && parameter->role == VARIABLE) || library.types[object->type].is_class
+    if (!object || parameter->by_value || (object->is_array && parameter->role == VARIABLE)
+        || library.types[object->type].is_class
         || (parameter->constant && parameter->role != VARIABLE)) {
       continue;
     }

@@ -27,6 +27,7 @@
 #include "system_state.h"
 #include "thunks.h"
 #include "tolerance.h"
+#include "variadic.h"
 #include "workers.h"
 
 enum { PAINTED_STACK_BYTES = 24 << 10 };
@@ -54,9 +55,6 @@ int idle_step = NO_STEP;
 
 /* The fakes log their calls only while this is set. */
 EXPORTED int farkas_observing;
-
-/* A variadic function gets this after its last argument. No test can rely on it. */
-EXPORTED long farkas_surplus;
 
 void save_initial_state(void) {
   keep_heap();
@@ -110,6 +108,7 @@ static int call_thunk(struct step *step, word *result) {
     } else if (operation_of(step)->purpose == PROGRAM) {
       result->number = run_program(step);
     } else {
+      expect_argument_list(step, __builtin_frame_address(0));
       const thunk *thunks = farkas_mutating ? language.mutated_thunks : farkas_thunks;
       thunks[step->operation](call.values, result);
     }
@@ -235,7 +234,6 @@ static void reset(enum variation variation) {
   purity.static_depth = 0;
   purity.known_variables = purity.initial_variables;
   layout = layouts[variation];
-  farkas_surplus = layout.descends ? -1 : layout.spacing + 1;
   heap.used = MALLOC_ALIGNMENT * heap.address_shift;
   observer.current = variation == QUICK ? 0 : &observer.by_variation[variation];
   farkas_observing = variation != QUICK;

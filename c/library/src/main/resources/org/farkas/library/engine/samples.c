@@ -53,8 +53,8 @@ int takes_sample(const struct step *step, int k) {
 
 void choose_sample(struct argument *argument) {
   int index = below(seeds.file_count);
-  *argument = (struct argument){
-      .mode = argument->mode, .sample = 1 + (one_in(2) ? index : MIN(index, below(index + 1)))};
+  *argument = (struct argument){.mode = argument->mode,
+                                .sample = 1 + (one_in(2) ? index : MIN(index, below(index + 1)))};
 }
 
 void add_edit(struct argument *argument, int at, int removed, const void *added, int size) {

@@ -137,8 +137,9 @@ static int has_ended(void) {
   if (now - shared->last_gain > settings.patience_millis + shared->last_gain / 3) {
     return 1;
   }
-  shared->is_unfinished |= yields_too_little(now)
-                           || now >= shortened(settings.search_millis, shared->reached / GOALS_PER_TEST);
+  shared->is_unfinished |=
+      yields_too_little(now)
+      || now >= shortened(settings.search_millis, shared->reached / GOALS_PER_TEST);
   return shared->is_unfinished;
 }
 

@@ -58,9 +58,10 @@ void free_all_streams(void) {
   }
 }
 
+/* C requires a valid pointer even for no bytes. */
 static void check_buffer(const void *start, size_t size) {
-  if ((const byte *)start < __executable_start && size > 0) {
-    fail(NULL_POINTER, 0);
+  if ((const byte *)start < __executable_start) {
+    fail(size ? NULL_POINTER : UNDEFINED, 0);
   }
   check(start, size);
 }

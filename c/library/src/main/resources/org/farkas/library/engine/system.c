@@ -202,7 +202,10 @@ static long call_on_file(long number, long *arguments) {
     return result;
   }
   if (path && language.is_cpp) {
-    return open_given_file(number == SYS_openat && (flags & O_ACCMODE) == O_RDONLY, path);
+    if (number != SYS_openat) {
+      discard(LOST_BY_NO_FOLDER, "");
+    }
+    return open_given_file((flags & O_ACCMODE) == O_RDONLY, path);
   }
   if (language.is_cpp && !(kind & IN_ANY_SUITE) && !is_status) {
     refuse(number);

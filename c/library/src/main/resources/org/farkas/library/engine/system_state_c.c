@@ -33,7 +33,8 @@ static struct {
   struct region changed[MAX_CHANGED_CHUNKS];
 } state;
 
-/* The allocator of the C library is a part of its state, so workers use this memory between runs. */
+/* The allocator of the C library is a part of its state, so workers use this memory between runs.
+ */
 static struct {
   size_t used;
   _Alignas(MALLOC_ALIGNMENT) byte bytes[SPARE_BYTES];
@@ -136,10 +137,12 @@ static void add_region(byte *start, size_t size) {
 /* The part of a segment that is read-only after relocation cannot change. */
 static int add_regions(struct dl_phdr_info *file, UNUSED size_t size, UNUSED void *unused) {
   ElfW(Addr) fixed_end = 0;
-  for (const ElfW(Phdr) *each = file->dlpi_phdr; each < file->dlpi_phdr + file->dlpi_phnum; each++) {
+  for (const ElfW(Phdr) *each = file->dlpi_phdr; each < file->dlpi_phdr + file->dlpi_phnum;
+       each++) {
     fixed_end = each->p_type == PT_GNU_RELRO ? each->p_vaddr + each->p_memsz : fixed_end;
   }
-  for (const ElfW(Phdr) *each = file->dlpi_phdr; each < file->dlpi_phdr + file->dlpi_phnum; each++) {
+  for (const ElfW(Phdr) *each = file->dlpi_phdr; each < file->dlpi_phdr + file->dlpi_phnum;
+       each++) {
     ElfW(Addr) start = MAX(each->p_vaddr, fixed_end);
     ElfW(Addr) end = each->p_vaddr + each->p_memsz;
     if (each->p_type == PT_LOAD && each->p_flags & PF_W && file->dlpi_addr && end > start) {

@@ -137,8 +137,8 @@ text new_sample(void) {
 
 text new_text(void) {
   static const char *const plain[] = {
-      "a",   "b",  "abc",          "key",
-      "a/b", ".", "*", "42", "hello, world", "The quick brown fox jumps over the lazy dog"};
+      "a", "b", "abc", "key",          "a/b",
+      ".", "*", "42",  "hello, world", "The quick brown fox jumps over the lazy dog"};
   const text *output = shared->outputs[below(MIN(shared->output_count, COUNT(shared->outputs)))];
   if (output && one_in(6)) {
     return *output;
@@ -255,7 +255,7 @@ void change_data(struct argument *argument, const struct parameter *parameter, t
 /* Replaces a random occurrence. Returns whether there is one. */
 static int replace_bytes(struct argument *argument, int width, const void *old, int size,
                          const void *fresh, int fresh_size) {
-    text all = contents_of(argument);
+  text all = contents_of(argument);
   int found = 0;
   int chosen = 0;
   for (int at = 0; at + size <= all.size; at += width) {
@@ -290,8 +290,8 @@ static int replace_number_in_data(struct argument *argument, const struct type *
   if (type->is_real) {
     return 0;
   }
-  if (!argument->sample && old == MAX(argument->size / type->size, argument->value) && fresh > 0 && fresh < MAX_CAPACITY
-      && one_in(2)) {
+  if (!argument->sample && old == MAX(argument->size / type->size, argument->value) && fresh > 0
+      && fresh < MAX_CAPACITY && one_in(2)) {
     argument->value = fresh;
     argument->size = MIN(argument->size, fresh * type->size);
     return 1;

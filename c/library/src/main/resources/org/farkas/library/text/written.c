@@ -20,8 +20,14 @@ static __attribute__((unused)) long farkas_file_size(const char *name)
 
 #define expect_file(name, text) \
     do { \
-        expect_int(farkas_file_size(name), sizeof(text) - 1); \
-        expect_bytes(farkas_file_start, sizeof(text) - 1, text); \
+        long file_size = farkas_file_size(name); \
+        const char *file_text = farkas_file_start; \
+        if (strlen(text) == sizeof(text) - 1 && (long)strlen(file_text) == file_size) { \
+            expect_text(file_text, text); \
+        } else { \
+            expect_int(file_size, (long)sizeof(text) - 1); \
+            expect_bytes(file_text, sizeof(text) - 1, text); \
+        } \
     } while (0)
 
 #define expect_long_file(name, size, checksum) \

@@ -1,9 +1,9 @@
 package org.farkas.app.project;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.List;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
@@ -57,6 +57,7 @@ record LibraryAttempt(CProject project, String key) {
   }
 
   void remember(List<String> warnings) {
-    project.layout.store(FILE, Stream.concat(Stream.of(key), warnings.stream()).collect(Collectors.joining("\n")));
+    project.layout.store(
+        FILE, Stream.concat(Stream.of(key), warnings.stream()).collect(Collectors.joining("\n")));
   }
 }

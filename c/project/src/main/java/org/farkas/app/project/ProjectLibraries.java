@@ -40,7 +40,15 @@ final class ProjectLibraries {
     Optional<LibraryAttempt> possible =
         Optional.of(project)
             .filter(_ -> wishes.mode() == LibraryOptions.Mode.AUTO && options.writesSuites())
-            .map(it -> LibraryAttempt.of(it, wishes.fixtures() + " " + wishes.tolerated() + " " + options.askedMillis()));
+            .map(
+                it ->
+                    LibraryAttempt.of(
+                        it,
+                        wishes.fixtures()
+                            + " "
+                            + wishes.tolerated()
+                            + " "
+                            + options.askedMillis()));
     Optional<LibraryAttempt> attempt = possible.filter(it -> !it.wasMade());
     boolean wanted =
         attempt.isPresent() || (wishes.mode() == LibraryOptions.Mode.ON && options.writesSuites());

@@ -1,17 +1,16 @@
 package org.farkas.upgrade.c;
 
-import java.util.Map;
-import java.util.TreeMap;
-import org.farkas.base.json.RecordJson;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.farkas.app.committed.RecordFile;
+import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.ProjectFiles;
-import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.json.RecordJson;
 import org.farkas.upgrade.OldFolder;
 import org.farkas.upgrade.Step;
 import org.jspecify.annotations.NullMarked;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class RecordsWithoutStubs implements Step {
-  
+
   private static final Pattern ALIAS =
       Pattern.compile("(?m)^__asm__\\(\"(\\w+) = (farkas_system_\\w+)\"\\);");
 
@@ -32,7 +31,9 @@ final class RecordsWithoutStubs implements Step {
   }
 
   private static List<StoredLibrary> old(Path out) {
-    return StoredLibrary.in(out).stream().filter(it -> !it.record().header().has(StoredLibrary.TERMS)).toList();
+    return StoredLibrary.in(out).stream()
+        .filter(it -> !it.record().header().has(StoredLibrary.TERMS))
+        .toList();
   }
 
   @Override
@@ -44,7 +45,11 @@ final class RecordsWithoutStubs implements Step {
           .matcher(ProjectFiles.text(header, StandardCharsets.ISO_8859_1))
           .results()
           .forEach(it -> stubs.put(it.group(1), it.group(2)));
-      each.record().header().set(StoredLibrary.TERMS, RecordJson.node(new StoredLibrary.Terms(stubs, List.of(), Map.of())));
+      each.record()
+          .header()
+          .set(
+              StoredLibrary.TERMS,
+              RecordJson.node(new StoredLibrary.Terms(stubs, List.of(), Map.of())));
       folder.store(
           folder.out().resolve(RecordFile.path(each.unit())), RecordFile.text(each.record()));
     }

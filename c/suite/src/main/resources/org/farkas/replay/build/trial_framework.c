@@ -86,10 +86,10 @@ static void *farkas_open_other(const char *name, const char *mode) {
 
 /*
  * Likewise: of all files only the last temporary one can be opened by its name, and those that a
- * test has made in memory can be read. The library search has its own fopen.
+ * test has made in memory can be read. The library search judges each path itself.
  */
 __attribute__((weak)) void *fopen(const char *name, const char *mode) {
-  if (farkas_has_folder()) {
+  if (farkas_uses_gate() && (farkas_has_folder() || farkas_project == NULL)) {
     return _IO_fopen(name, mode);
   }
   int own = farkas_descriptor_in(name);

@@ -1,19 +1,11 @@
 package org.farkas.app.project.library;
 
-import java.util.regex.Pattern;
-import org.farkas.library.engine.FaultSite;
-import org.farkas.base.DiagnosticException;
-import org.farkas.library.engine.SystemStubs;
-import org.farkas.library.api.TableSeeds;
-import org.farkas.emit.syntax.CharacterText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,30 +13,35 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
+import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
 import org.farkas.emit.LinkedSuite;
 import org.farkas.emit.PlainStyle;
 import org.farkas.emit.SuiteStyle;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.OtherFile;
-import org.farkas.frontend.clang.HeaderDeclarations;
+import org.farkas.emit.syntax.CharacterText;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
-import org.farkas.library.api.PlainTypes;
+import org.farkas.library.api.TableSeeds;
 import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.Externals;
+import org.farkas.library.engine.FaultSite;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
+import org.farkas.library.engine.SystemStubs;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.SupportText;
 import org.farkas.library.text.TestStatements;
@@ -59,7 +56,8 @@ import org.jspecify.annotations.NullMarked;
 /** A C library. Its suite leads allocations and calls of the system to stubs. */
 @NullMarked
 final class CLibrary extends OpenLibrary {
-  private static final Pattern USUAL_MAIN = Pattern.compile("\\bint\\s+main\\s*\\(\\s*(\\)|(void|int|const)\\b)");
+  private static final Pattern USUAL_MAIN =
+      Pattern.compile("\\bint\\s+main\\s*\\(\\s*(\\)|(void|int|const)\\b)");
 
   final PublicInterface exposed;
   private final LibraryProgram program;
@@ -70,6 +68,10 @@ final class CLibrary extends OpenLibrary {
   final LibraryExternals externals;
   private final List<FaultSite> tolerated;
   private final boolean isProgram;
+
+  /** Whether nothing suggests that others call the functions in its headers. */
+  private final boolean isOnlyProgram;
+
   private final Optional<TestFramework> framework;
 
   /** Whether the suite can redirect the calls of the library. */
@@ -82,23 +84,36 @@ final class CLibrary extends OpenLibrary {
    * @param linked further files, whose targets and mutants belong to another suite
    * @param refused functions outside the library that no test may reach, unless they allocate
    */
-  record Choices(List<LibraryOptions.Fixture> fixtures, List<FaultSite> tolerated, Map<String, String> stubs, Set<String> refused, List<LibraryFile> linked) {}
+  record Choices(
+      List<LibraryOptions.Fixture> fixtures,
+      List<FaultSite> tolerated,
+      Map<String, String> stubs,
+      Set<String> refused,
+      List<LibraryFile> linked) {}
 
   /** Reads the interface. */
-  CLibrary(String unit, List<LibraryFile> own, Choices choices, ProjectTexts texts, LibraryContext context)
+  CLibrary(
+      String unit,
+      List<LibraryFile> own,
+      Choices choices,
+      ProjectTexts texts,
+      LibraryContext context)
       throws IOException {
     super(unit, own, context);
     this.framework =
         options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
     this.redirects = !context.isForCeedling(own.getFirst().source());
-    this.exposed = PublicInterface.of(own, texts.installedHeaders(), context);
+    Set<String> installed = texts.installedHeaders();
+    this.exposed = PublicInterface.of(own, installed, context);
     choices.linked.forEach(it -> files.add(it.withoutMarks()));
     for (LibraryOptions.Fixture each : choices.fixtures) {
       addFixture(each);
     }
     this.tolerated = choices.tolerated.stream().map(it -> it.within(context.root())).toList();
     this.isProgram = redirects && own.stream().anyMatch(it -> it.hasMain() && hasUsualMain(it));
-    this.externals = new LibraryExternals(files, new LibraryExternals.Terms(choices.stubs, choices.refused, redirects), context);
+    this.externals =
+        new LibraryExternals(
+            files, new LibraryExternals.Terms(choices.stubs, choices.refused, redirects), context);
     this.program =
         new LibraryProgram(
             files.stream().map(LibraryFile::compiled).toList(),
@@ -109,14 +124,29 @@ final class CLibrary extends OpenLibrary {
     HeaderCalls inHeaders =
         HeaderCalls.of(
             exposed,
-            files.stream().flatMap(it -> it.symbols().defined().stream()).collect(Collectors.toSet()),
+            files.stream()
+                .flatMap(it -> it.symbols().defined().stream())
+                .collect(Collectors.toSet()),
             files.getFirst().flags().original(),
             context);
     this.examples =
         new UsageExamples(
-            Stream.concat(exposed.functions().stream(), inHeaders.functions().stream()).map(FunctionInfo::spelling).collect(Collectors.toSet()),
+            Stream.concat(exposed.functions().stream(), inHeaders.functions().stream())
+                .map(FunctionInfo::spelling)
+                .collect(Collectors.toSet()),
             exposed.declared().constants().keySet());
     texts.callers().forEach(examples::read);
+    this.isOnlyProgram =
+        isProgram
+            && examples.orders.isEmpty()
+            && own.stream()
+                .allMatch(
+                    it ->
+                        context.sources().targets().apply(it.source()).kind()
+                            == BuildTarget.Kind.PROGRAM)
+            && exposed.headers().stream()
+                .map(it -> String.valueOf(it.getFileName()))
+                .noneMatch(installed::contains);
     this.api = api(inHeaders);
     DebugLog.log("%s has %d operations from %s", unit, api.operations().size(), exposed.headers());
   }
@@ -152,7 +182,7 @@ final class CLibrary extends OpenLibrary {
     return LibraryApi.of(
         new LibraryApi.Request(
             Stream.concat(exposed.functions().stream(), inHeaders.functions().stream())
-                .filter(it -> isUnrestricted(it.name(), definers(it)))
+                .filter(it -> !isOnlyProgram && isUnrestricted(it.name(), definers(it)))
                 .toList(),
             fixtures,
             externals.missing,
@@ -218,8 +248,8 @@ final class CLibrary extends OpenLibrary {
   Stream<String> functions() {
     return Stream.concat(
         exposed.functions().stream()
-        .filter(it -> definers(it).allMatch(context::isMeasured))
-        .map(FunctionInfo::spelling),
+            .filter(it -> !isOnlyProgram && definers(it).allMatch(context::isMeasured))
+            .map(FunctionInfo::spelling),
         Stream.of("main").filter(_ -> isProgram));
   }
 
@@ -229,7 +259,8 @@ final class CLibrary extends OpenLibrary {
     try {
       return program.engine(support(it -> it), flags, toolchain);
     } catch (DiagnosticException e) {
-      DebugLog.log("%s is searched without the code in its headers: %s", unit, e.diagnostic().message());
+      DebugLog.log(
+          "%s is searched without the code in its headers: %s", unit, e.diagnostic().message());
       api = api(HeaderCalls.NONE);
       return program.engine(support(it -> it), flags, toolchain);
     }
@@ -243,7 +274,7 @@ final class CLibrary extends OpenLibrary {
                 "/* Compile each file of the library with -include and this header. Written by"
                     + " Farkas. */\n"
                     + Externals.aliases(externals.replacements)
- + (isProgram ? Externals.MAIN_MACRO : "")
+                    + (isProgram ? Externals.MAIN_MACRO : "")
                     + "__attribute__((weak)) int farkas_needs_stub_header;\n"))
         .filter(_ -> redirects && (isProgram || !externals.replacements.isEmpty()));
   }
@@ -342,13 +373,16 @@ final class CLibrary extends OpenLibrary {
     }
     LinkedSuite suite = suite(List.of(), framework);
     List<SuiteBuild.Part> parts = new ArrayList<>();
-    parts.add(new SuiteBuild.Part("tests.c", Stream.concat(suite.flags().stream(), Stream.of(projectFlag())).toList()));
+    parts.add(
+        new SuiteBuild.Part(
+            "tests.c", Stream.concat(suite.flags().stream(), Stream.of(projectFlag())).toList()));
     for (OtherFile each : suite.others()) {
       Stream<String> common = hasEqualFlags() ? suite.flags().stream() : Stream.empty();
       Stream<String> own = each.renamings().stream().map(it -> headers.getOrDefault(it, it));
       parts.add(new SuiteBuild.Part(each.path(), Stream.concat(common, own).toList()));
     }
-    return compiler(new SuiteBuild("tests", false, List.of(), parts, externals.libraries), context.tests());
+    return compiler(
+        new SuiteBuild("tests", false, List.of(), parts, externals.libraries), context.tests());
   }
 
   /** A program that runs in a scratch folder finds the samples by an absolute path. */
@@ -369,7 +403,10 @@ final class CLibrary extends OpenLibrary {
                         statements(
                             LibraryTest.unchecked(
                                 it.getValue().scenario(),
-                                opensFiles || isProgram || it.getValue().usesFolder() || it.getValue().givesFiles())),
+                                opensFiles
+                                    || isProgram
+                                    || it.getValue().usesFolder()
+                                    || it.getValue().givesFiles())),
                         true))
             .toList();
     return asBytes(suite(bodies, framework).findings(bodies));
@@ -434,14 +471,14 @@ final class CLibrary extends OpenLibrary {
             && (externals.replacements.keySet().stream().anyMatch(Externals::isAllocator)
                 || api.has(FakeFunction.Kind.ALLOCATE));
     List<LinkedSuite.Body> bodies =
-            tests.entrySet().stream()
-                .map(
-                    it ->
-                        new LinkedSuite.Body(
-                            it.getKey(),
-                            TestStatements.of(api, it.getValue(), checksLeaks),
-                            it.getValue().keepsState()))
-                .toList();
+        tests.entrySet().stream()
+            .map(
+                it ->
+                    new LinkedSuite.Body(
+                        it.getKey(),
+                        TestStatements.of(api, it.getValue(), checksLeaks),
+                        it.getValue().keepsState()))
+            .toList();
     LinkedSuite suite = suite(bodies, framework);
     SequencedMap<String, String> texts = suite.files(bodies);
     texts.replaceAll((_, text) -> asBytes(text));

@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.source.tree.Printer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,6 +48,7 @@ import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.language.Language;
+import org.farkas.source.tree.Printer;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
@@ -130,9 +130,11 @@ final class CppLibrary extends OpenLibrary {
           Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
               .toList();
       Set<String> externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
-      Set<String> undefined = LibraryProgram.undefined(externals, toolchain, true, linkFlags(), context.newFolder());
+      Set<String> undefined =
+          LibraryProgram.undefined(externals, toolchain, true, linkFlags(), context.newFolder());
       Map<String, String> replacements = Externals.ofCpp(externals, undefined);
-      this.program = new LibraryProgram(objects, replacements, Language.CPP, linkFlags(), context.newFolder());
+      this.program =
+          new LibraryProgram(objects, replacements, Language.CPP, linkFlags(), context.newFolder());
       Set<String> ofSources = new TreeSet<>(undefined);
       ofSources.removeIf(
           it -> files.stream().noneMatch(file -> file.symbols().needed().contains(it)));

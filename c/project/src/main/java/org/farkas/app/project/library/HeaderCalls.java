@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.ProjectFiles;
+import org.farkas.emit.syntax.Declarators;
 import org.farkas.frontend.clang.HeaderDeclarations;
 import org.farkas.library.api.HeaderCode;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.SystemStubs;
 import org.farkas.source.CType;
-import org.farkas.emit.syntax.Declarators;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 

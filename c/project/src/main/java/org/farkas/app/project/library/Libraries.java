@@ -1,17 +1,13 @@
 package org.farkas.app.project.library;
 
-import org.farkas.library.engine.LibraryObject;
-import java.util.function.ToDoubleFunction;
-import org.farkas.report.LibraryFunnel;
-import java.util.Map;
-import java.util.TreeMap;
-import org.farkas.library.engine.Externals;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToLongFunction;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,7 +23,10 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
+import org.farkas.library.engine.Externals;
+import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
+import org.farkas.report.LibraryFunnel;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.source.language.Language;
@@ -66,7 +65,11 @@ public final class Libraries {
    *
    * @param warnings one for each library that has got no search
    */
-  public record Result(List<LibraryReport> reports, LibraryCredit credit, MeasuredFiles models, List<String> warnings) {}
+  public record Result(
+      List<LibraryReport> reports,
+      LibraryCredit credit,
+      MeasuredFiles models,
+      List<String> warnings) {}
 
   private Libraries(LibraryContext context, LibraryOptions wishes, boolean addsLanguages) {
     this.addsLanguages = addsLanguages;
@@ -77,7 +80,11 @@ public final class Libraries {
         unjudged.stream().map(StoredLibrary::language).collect(Collectors.toSet());
     this.taken = new HashSet<>(context.sources().taken());
     this.result =
-        new Result(new ArrayList<>(), LibraryCredit.empty(context.root()), new MeasuredFiles(), new ArrayList<>());
+        new Result(
+            new ArrayList<>(),
+            LibraryCredit.empty(context.root()),
+            new MeasuredFiles(),
+            new ArrayList<>());
     unjudged.forEach(it -> taken.add(it.unit()));
   }
 
@@ -108,7 +115,9 @@ public final class Libraries {
     } catch (DiagnosticException e) {
       String problem = context.layout().portable(e.diagnostic().message());
       if (!context.whole().cancelled()) {
-        result.warnings.add("warning: %s is not tested through its public interface: %s".formatted(subject, problem));
+        result.warnings.add(
+            "warning: %s is not tested through its public interface: %s"
+                .formatted(subject, problem));
         context.user().note(result.warnings.getLast());
       }
       return Optional.of(problem);
@@ -131,7 +140,8 @@ public final class Libraries {
             List.of(),
             0,
             List.of(ModuleReport.Change.notCompared(stored.unit(), stored.file(), reason)),
-            "", LibraryFunnel.NONE));
+            "",
+            LibraryFunnel.NONE));
   }
 
   /** Takes the files that the record of a suite names, and returns their paths. */
@@ -158,7 +168,11 @@ public final class Libraries {
 
   /** A file that does not compile leaves a gap in the numbers. */
   private static int endSlot(List<LibraryFile> files) {
-    return files.stream().flatMap(it -> it.compiled().marked().stream()).mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
+    return files.stream()
+        .flatMap(it -> it.compiled().marked().stream())
+        .mapToInt(LibraryObject.Marked::endSlot)
+        .max()
+        .orElse(0);
   }
 
   private void runAll() {
@@ -196,14 +210,17 @@ public final class Libraries {
     List<LibraryFile> files = LibraryFile.of(ofC, 0, context, compiling);
     List<LibraryFile> programFiles = new ArrayList<>();
     if (wants(Language.C)) {
-      attempt("a program", () -> programFiles.addAll(LibraryFile.of(context.programs(ofC), endSlot(files), context, compiling)));
+      attempt(
+          "a program",
+          () ->
+              programFiles.addAll(
+                  LibraryFile.of(context.programs(ofC), endSlot(files), context, compiling)));
     }
     int cSlots = Math.max(endSlot(files), endSlot(programFiles));
     List<LibraryFile> cppFiles = new ArrayList<>();
     if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
       attempt(
-          "the C++ code",
-          () -> cppFiles.addAll(LibraryFile.of(ofCpp, cSlots, context, compiling)));
+          "the C++ code", () -> cppFiles.addAll(LibraryFile.of(ofCpp, cSlots, context, compiling)));
     }
     DebugLog.log("the libraries are compiled after %d ms", time.elapsedMillis());
     ProjectTexts texts = new ProjectTexts(context);
@@ -216,13 +233,23 @@ public final class Libraries {
                   .filter(it -> !(it.hasMain() && context.isForCeedling(it.source())))
                   .toList(),
               context.sources().targets())
-          .forEach((target, group) -> runOne(new Group(target, group, List.of(), false), texts, left, part.applyAsDouble(group)));
+          .forEach(
+              (target, group) ->
+                  runOne(
+                      new Group(target, group, List.of(), false),
+                      texts,
+                      left,
+                      part.applyAsDouble(group)));
       LibraryGroups.of(programFiles, context.sources().targets())
           .forEach(
               (target, group) -> {
                 List<LibraryFile> all = LibraryGroups.withNeeded(group, files);
                 if (group.stream().anyMatch(LibraryFile::hasMain)) {
-                  runOne(new Group(target, group, all.subList(group.size(), all.size()), true), texts, left, part.applyAsDouble(group));
+                  runOne(
+                      new Group(target, group, all.subList(group.size(), all.size()), true),
+                      texts,
+                      left,
+                      part.applyAsDouble(group));
                 }
               });
     }
@@ -231,7 +258,9 @@ public final class Libraries {
             (target, group) ->
                 runOne(
                     new Group(target, LibraryGroups.withNeeded(group, files), List.of(), false),
-                    texts, left, part.applyAsDouble(group)));
+                    texts,
+                    left,
+                    part.applyAsDouble(group)));
   }
 
   private boolean wants(Language language) {
@@ -248,7 +277,8 @@ public final class Libraries {
    * @param linked further files that it needs. They have a suite of their own.
    * @param isProgram whether it is a program beside the project's libraries
    */
-  private record Group(String target, List<LibraryFile> own, List<LibraryFile> linked, boolean isProgram) {}
+  private record Group(
+      String target, List<LibraryFile> own, List<LibraryFile> linked, boolean isProgram) {}
 
   private void runOne(Group files, ProjectTexts texts, long allMillis, double part) {
     List<LibraryFile> group = files.own;
@@ -276,7 +306,9 @@ public final class Libraries {
     attempt(
             unit,
             () -> {
-              if (files.isProgram && stored.isEmpty() && context.hasDeadline()
+              if (files.isProgram
+                  && stored.isEmpty()
+                  && context.hasDeadline()
                   && context.remainingMillis() < LEAST_PROGRAM_MILLIS) {
                 throw LibraryProgram.failure("no time is left; give it a larger --total-budget");
               }
@@ -324,11 +356,13 @@ public final class Libraries {
 
   /** No committed test reaches a function without a stub, so a new suite may run it for real. */
   private CLibrary.Choices choices(Optional<StoredLibrary> stored, List<LibraryFile> linked) {
-    Map<String, String> stubs = new TreeMap<>(stored.map(it -> it.terms().stubs()).orElse(Map.of()));
+    Map<String, String> stubs =
+        new TreeMap<>(stored.map(it -> it.terms().stubs()).orElse(Map.of()));
     if (context.options().writesSuites()) {
       stubs.values().removeIf(Externals.UNEXPECTED::equals);
     }
-    return new CLibrary.Choices(fixturesIn(Language.C), wishes.tolerated(), stubs, Set.of(), linked);
+    return new CLibrary.Choices(
+        fixturesIn(Language.C), wishes.tolerated(), stubs, Set.of(), linked);
   }
 
   private List<LibraryOptions.Fixture> fixturesIn(Language language) {
@@ -340,7 +374,10 @@ public final class Libraries {
   /** A single file needs a second suite only if its callers pass objects or callbacks. */
   private boolean isWorthSearching(OpenLibrary library) {
     return library.api().operations().stream()
-            .anyMatch(it -> it.purpose() == ApiOperation.Purpose.CALL || it.purpose() == ApiOperation.Purpose.PROGRAM)
+            .anyMatch(
+                it ->
+                    it.purpose() == ApiOperation.Purpose.CALL
+                        || it.purpose() == ApiOperation.Purpose.PROGRAM)
         && (context.sources().isTree()
             || isAsked()
             || library.api().has(ApiParameter.Role.OBJECT)

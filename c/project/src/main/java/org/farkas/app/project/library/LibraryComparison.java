@@ -16,13 +16,10 @@ import java.util.stream.Stream;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.library.engine.FaultRun;
-import org.farkas.library.text.CppStatements;
 import org.farkas.library.text.LibraryTest;
-import org.farkas.library.text.TestStatements;
 import org.farkas.report.TestOutcome;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.language.Language;
-import org.farkas.source.tree.Printer;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
@@ -107,7 +104,11 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
             (finding, runs) -> {
               FaultRun run =
                   runs.stream()
-                      .filter(it -> it.passed().filter(each -> each.site().fault().isDefinedByC2y()).isEmpty())
+                      .filter(
+                          it ->
+                              it.passed()
+                                  .filter(each -> each.site().fault().isDefinedByC2y())
+                                  .isEmpty())
                       .findFirst()
                       .orElse(null);
               if (run == null) {
@@ -165,7 +166,11 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
 
   private static Failure failure(
       OpenLibrary old, LibraryTest test, TestOutcome.Difference difference, boolean faults) {
-    return new Failure(test.function(), LibraryVersions.called(test), old.inOneLine(test.scenario()), difference,
+    return new Failure(
+        test.function(),
+        LibraryVersions.called(test),
+        old.inOneLine(test.scenario()),
+        difference,
         faults);
   }
 }

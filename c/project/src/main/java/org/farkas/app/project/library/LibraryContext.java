@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.project.module.ModuleOptions;
@@ -100,10 +100,15 @@ public record LibraryContext(
   List<ModuleSource> programs(List<ModuleSource> ofLibraries) {
     List<ModuleSource> all =
         sources.files.get().stream()
-            .filter(it -> Language.of(it.file()) == Language.C && !ofLibraries.contains(it) && !isForCeedling(it))
+            .filter(
+                it ->
+                    Language.of(it.file()) == Language.C
+                        && !ofLibraries.contains(it)
+                        && !isForCeedling(it))
             .filter(it -> sources.targets.apply(it).kind() == BuildTarget.Kind.PROGRAM)
             .toList();
-    Set<BuildTarget> wanted = all.stream().filter(this::isMeasured).map(sources.targets).collect(Collectors.toSet());
+    Set<BuildTarget> wanted =
+        all.stream().filter(this::isMeasured).map(sources.targets).collect(Collectors.toSet());
     return all.stream().filter(it -> wanted.contains(sources.targets.apply(it))).toList();
   }
 

@@ -61,7 +61,11 @@ final class LibraryExternals {
     if (!undefined.isEmpty()) {
       libraries.addAll(InstalledLibraries.flagsFor(undefined));
       LibraryProgram.undefined(
-              undefined, files.getFirst().flags().toolchain(), false, libraries, context.newFolder())
+              undefined,
+              files.getFirst().flags().toolchain(),
+              false,
+              libraries,
+              context.newFolder())
           .forEach(it -> replacements.put(it, Externals.UNEXPECTED));
     }
   }
@@ -92,12 +96,12 @@ final class LibraryExternals {
     new TreeMap<>(declared.variables())
         .forEach(
             (name, bytes) -> {
-              if (bytes > 0 && undefined.remove(name)) {
+              // A variable of unknown size stays undefined, so that the link names it.
+              if (undefined.remove(name) && bytes > 0) {
                 variables.append(
                     "char stub_%1$s[%2$d] __asm__(\"%1$s\") __attribute__((aligned(16)));\n"
                         .formatted(name, bytes));
               }
             });
   }
-
-  }
+}

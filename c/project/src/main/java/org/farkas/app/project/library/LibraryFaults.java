@@ -1,8 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.library.engine.PassedFault;
-import java.util.Set;
-import org.farkas.library.engine.PassableFault;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,6 +30,8 @@ import org.farkas.library.api.ApiOperation.Purpose;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.FakeFunction;
 import org.farkas.library.engine.FaultRun;
+import org.farkas.library.engine.PassableFault;
+import org.farkas.library.engine.PassedFault;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.TestTitles;
 import org.farkas.replay.store.CompactScenario;
@@ -98,7 +97,9 @@ record LibraryFaults(OpenLibrary library) {
                       best.merge(
                           it.where(),
                           it,
-                          BinaryOperator.minBy(Comparator.comparing(RankedFinding::rank).thenComparingInt(each -> each.message().length())));
+                          BinaryOperator.minBy(
+                              Comparator.comparing(RankedFinding::rank)
+                                  .thenComparingInt(each -> each.message().length())));
                     }));
     tests.clear();
     best.values()
@@ -114,10 +115,10 @@ record LibraryFaults(OpenLibrary library) {
         .filter(
             it ->
                 it.parameters().stream()
-                    .map(ApiParameter::name)
-                    .collect(Collectors.toSet())
-                    .containsAll(step.arguments().keySet())
- && (it.isStructure() || it.parameters().size() == step.arguments().size()))
+                        .map(ApiParameter::name)
+                        .collect(Collectors.toSet())
+                        .containsAll(step.arguments().keySet())
+                    && (it.isStructure() || it.parameters().size() == step.arguments().size()))
         .isPresent();
   }
 
@@ -165,16 +166,18 @@ record LibraryFaults(OpenLibrary library) {
                     library.context.layout().portable(it),
                     "%sin %s%s; see %s"
                         .formatted(
-                            run.passed().map(PassedFault::detail).filter(each -> !each.isEmpty()).map(each -> each + ", ").orElse(""),
+                            run.passed()
+                                .map(PassedFault::detail)
+                                .filter(each -> !each.isEmpty())
+                                .map(each -> each + ", ")
+                                .orElse(""),
                             calls(test),
                             test.scenario().operations().stream()
                                     .anyMatch(step -> step.name().equals("farkas_fail_allocation"))
                                 ? ", after a failed allocation"
                                 : "",
                             program()),
-                    rank(
-                        test.scenario().operations(),
-                        run),
+                    rank(test.scenario().operations(), run),
                     test.function(),
                     ReportBuilder.LIBRARY
                         + "finding_"
@@ -183,7 +186,9 @@ record LibraryFaults(OpenLibrary library) {
 
   private String calls(LibraryTest test) {
     String text = library.inOneLine(test.scenario());
-    return test.scenario().operations().size() == 1 && text.length() <= MAX_SHOWN_CALL && text.startsWith(test.function())
+    return test.scenario().operations().size() == 1
+            && text.length() <= MAX_SHOWN_CALL
+            && text.startsWith(test.function())
         ? text
         : "a call of " + test.function();
   }
@@ -209,7 +214,8 @@ record LibraryFaults(OpenLibrary library) {
             .toList();
     if (Math.max(numbers.getMax(), -numbers.getMin()) >= EXTREME) {
       return Rank.EXTREME;
-    } else if (purposes.contains(Purpose.FAIL_CALLBACK) || library.mayBlameStubs(run.afterCallback())) {
+    } else if (purposes.contains(Purpose.FAIL_CALLBACK)
+        || library.mayBlameStubs(run.afterCallback())) {
       return Rank.STUB;
     } else if (purposes.contains(Purpose.FAIL_ALLOCATION)) {
       // A library may demand an allocator that never fails.
@@ -223,7 +229,7 @@ record LibraryFaults(OpenLibrary library) {
     } else if (numbers.getMin() < 0
         || purposes.contains(Purpose.LITERAL)
         || kind == UndefinedKind.SHIFT_AMOUNT
- || run.passed().filter(it -> it.site().fault().isMild()).isPresent()) {
+        || run.passed().filter(it -> it.site().fault().isMild()).isPresent()) {
       return Rank.INPUT;
     }
     boolean concernsLifetime =

@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.app.run.StoredLibrary;
-import org.farkas.frontend.clang.HeaderDeclarations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,11 +13,13 @@ import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FrontEndPass;
 import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.HeaderDeclarations;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.FlagPaths;
@@ -86,12 +86,19 @@ record LibraryFile(
               it -> new LibraryObject.Marked(it.model(), new HitMarks(it.model()), first)));
     }
     List<LibraryFile> files =
-        context.map(
-            IntStream.range(0, read.size()).boxed().toList(),
-            i -> {
-              requireTime(time);
-              return alone(read.get(i).batch, context, () -> compile(read.get(i), marks.get(i), context));
-            }).stream().flatMap(Optional::stream).toList();
+        context
+            .map(
+                IntStream.range(0, read.size()).boxed().toList(),
+                i -> {
+                  requireTime(time);
+                  return alone(
+                      read.get(i).batch,
+                      context,
+                      () -> compile(read.get(i), marks.get(i), context));
+                })
+            .stream()
+            .flatMap(Optional::stream)
+            .toList();
     if (files.stream().anyMatch(it -> it.language() == Language.CPP)) {
       requireTime(time); // most of its builds are still to come
     }
@@ -103,30 +110,49 @@ record LibraryFile(
   }
 
   /** A C file that does not compile costs only itself. Its functions count as missing. */
-  private static <T> Optional<T> alone(List<ModuleSource> batch, LibraryContext context, Step<T> step) throws IOException {
+  private static <T> Optional<T> alone(
+      List<ModuleSource> batch, LibraryContext context, Step<T> step) throws IOException {
     try {
       return Optional.of(step.run());
     } catch (DiagnosticException e) {
       Path file = batch.getFirst().file();
-      if (Language.of(file) != Language.C || context.whole().cancelled() || !context.sources().isTree()
+      if (Language.of(file) != Language.C
+          || context.whole().cancelled()
+          || !context.sources().isTree()
           || e.diagnostic().message().equals(tooSlow().diagnostic().message())
-          || StoredLibrary.in(context.layout().resolve("")).stream().anyMatch(it -> it.header().sources().contains(file.toString()))) {
+          || StoredLibrary.in(context.layout().resolve("")).stream()
+              .anyMatch(it -> it.header().sources().contains(file.toString()))) {
         throw e;
       }
-      context.user().note("warning: library tests leave out %s: %s"
-          .formatted(file, context.layout().portable(e.diagnostic().message()).lines().findFirst().orElse("")));
+      context
+          .user()
+          .note(
+              "warning: library tests leave out %s: %s"
+                  .formatted(
+                      file,
+                      context
+                          .layout()
+                          .portable(e.diagnostic().message())
+                          .lines()
+                          .findFirst()
+                          .orElse("")));
       return Optional.empty();
     }
   }
 
-  private static LibraryFile compile(Read read, Optional<LibraryObject.Marked> marks, LibraryContext context) throws IOException {
+  private static LibraryFile compile(
+      Read read, Optional<LibraryObject.Marked> marks, LibraryContext context) throws IOException {
     ModuleSource first = read.batch.getFirst();
     FrontEndPass.LIBRARY.countFor(context.root().resolve(first.file()));
     if (read.text.isEmpty()) {
       return unmarked(first, context);
     }
     MeasuredSource text = read.text.get();
-    return new LibraryFile(read.batch, flags(first, context), headersIn(text.text()), Optional.of(text),
+    return new LibraryFile(
+        read.batch,
+        flags(first, context),
+        headersIn(text.text()),
+        Optional.of(text),
         LibraryObject.of(text, marks.orElseThrow(), context.newFolder()));
   }
 
@@ -241,8 +267,13 @@ record LibraryFile(
 
   /** The same object for a suite that does not measure it. */
   LibraryFile withoutMarks() {
-    return new LibraryFile(sources, flags, headers, Optional.empty(),
-        new LibraryObject(compiled.object(), Optional.empty(), compiled.symbols(), compiled.millis()));
+    return new LibraryFile(
+        sources,
+        flags,
+        headers,
+        Optional.empty(),
+        new LibraryObject(
+            compiled.object(), Optional.empty(), compiled.symbols(), compiled.millis()));
   }
 
   HeaderDeclarations declarations(LibraryContext context) throws IOException {

@@ -1,13 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.library.api.LibraryApi;
-import org.farkas.library.text.LibraryTest;
-import org.farkas.library.api.ApiParameter;
-import org.farkas.library.engine.LossCause;
-import org.farkas.report.LibraryFunnel;
-import org.farkas.library.engine.LibrarySearch;
-import org.farkas.library.engine.LibraryObject;
-import org.farkas.testcase.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -20,6 +12,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.library.api.ApiParameter;
+import org.farkas.library.api.LibraryApi;
+import org.farkas.library.engine.LibraryObject;
+import org.farkas.library.engine.LibrarySearch;
+import org.farkas.library.engine.LossCause;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.report.LibraryFunnel;
+import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
 /** Says which public functions a search could not call, and what keeps tests from which targets. */
@@ -224,7 +224,8 @@ final class LibraryLosses {
       case OUTSIDE_PATH -> "the library uses a path outside its folder, such as " + loss.detail();
       case NO_FOLDER -> "the library needs real files, and its tests get none here";
       case STANDARD_STREAM -> "the library reads or changes a standard stream";
-      case MISSING_FUNCTION -> "the library calls %s, which tests do not run".formatted(loss.detail());
+      case MISSING_FUNCTION ->
+          "the library calls %s, which tests do not run".formatted(loss.detail());
     };
   }
 

@@ -1,11 +1,11 @@
 package org.farkas.app.project.library;
 
-import org.farkas.library.engine.FaultSite;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.DiagnosticException;
+import org.farkas.library.engine.FaultSite;
 import org.jspecify.annotations.NullMarked;
 
 /** What the user asks of the library search. */

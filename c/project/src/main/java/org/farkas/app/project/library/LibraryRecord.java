@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.testcase.scenario.ScenarioValue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,6 +31,7 @@ import org.farkas.model.DecisionModel;
 import org.farkas.model.SwitchInfo;
 import org.farkas.replay.store.CompactScenario;
 import org.farkas.testcase.scenario.Scenario;
+import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
 
 /** The record of a library suite while a run changes it. */
@@ -167,7 +167,8 @@ final class LibraryRecord {
           .removeIf(
               it ->
                   it instanceof ScenarioValue.Null
-                      || (it instanceof ScenarioValue.Scalar(String text) && text.matches("0(\\.0)?"))
+                      || (it instanceof ScenarioValue.Scalar(String text)
+                          && text.matches("0(\\.0)?"))
                       || (it instanceof ScenarioValue.Text text && text.text().isEmpty()));
     }
     return all;

@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.report.LibraryFunnel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -49,6 +48,7 @@ import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.TestTitles;
 import org.farkas.replay.trial.RefusedCall;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.report.LibraryFunnel;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.testcase.scenario.Scenario;
@@ -231,12 +231,18 @@ final class LibraryRun {
     BitSet covered = new BitSet();
     slots.values().forEach(covered::or);
     LibraryLosses losses = new LibraryLosses(seeds, left.first(), covered);
-    List<LibraryTest> kept = slots.keySet().stream().filter(added::containsKey).map(added::get).toList();
+    List<LibraryTest> kept =
+        slots.keySet().stream().filter(added::containsKey).map(added::get).toList();
     Set<String> succeeded =
-        kept.stream().flatMap(it -> successes.getOrDefault(it.scenario(), Set.of()).stream()).collect(Collectors.toSet());
+        kept.stream()
+            .flatMap(it -> successes.getOrDefault(it.scenario(), Set.of()).stream())
+            .collect(Collectors.toSet());
     blockingType = losses.blockingType();
     // The record does not say which calls of older tests succeed.
-    funnel = new LibraryFunnel(kept.size() == slots.size() ? losses.functions(kept, succeeded) : List.of(), losses.losses());
+    funnel =
+        new LibraryFunnel(
+            kept.size() == slots.size() ? losses.functions(kept, succeeded) : List.of(),
+            losses.losses());
   }
 
   /** Replaces the unedited tests, unless the new ones miss one of their targets. */

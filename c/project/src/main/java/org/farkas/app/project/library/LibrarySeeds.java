@@ -98,7 +98,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
                 .trialCosts()
                 .map(it -> new LibrarySearch.Allowance(mostMillis, it.millisPerTest()))
                 .orElse(LibrarySearch.Allowance.UNLIMITED),
- LibrarySearch.Yield.IGNORED),
+            LibrarySearch.Yield.IGNORED),
         slots(),
         wanted,
         mutants,
@@ -123,7 +123,10 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
 
   private LibrarySearch.Surroundings surroundings() {
     return new LibrarySearch.Surroundings(
-        library.context.root(), library.hasFolder(), library.hasFolder() ? texts.sampleFiles() : List.of(), library.tolerated());
+        library.context.root(),
+        library.hasFolder(),
+        library.hasFolder() ? texts.sampleFiles() : List.of(),
+        library.tolerated());
   }
 
   int slots() {
@@ -133,7 +136,8 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
   /** Without time for a search, the engine prints what each seed shows. */
   LibrarySearch.Request replay(List<Scenario> scenarios) {
     return new LibrarySearch.Request(
-        new LibrarySearch.Limits(0, 1, true, 0, 0, 0, 0, LibrarySearch.Allowance.UNLIMITED, LibrarySearch.Yield.IGNORED),
+        new LibrarySearch.Limits(
+            0, 1, true, 0, 0, 0, 0, LibrarySearch.Allowance.UNLIMITED, LibrarySearch.Yield.IGNORED),
         slots(),
         new BitSet(),
         new BitSet(),

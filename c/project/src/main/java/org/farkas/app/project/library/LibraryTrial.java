@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.library.engine.FaultSite;
-import org.farkas.library.engine.PassedFault;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -21,9 +19,10 @@ import org.farkas.app.project.kept.Draft;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
-import org.farkas.job.Suggestions;
 import org.farkas.library.engine.Externals;
+import org.farkas.library.engine.FaultSite;
 import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.engine.PassedFault;
 import org.farkas.replay.trial.RefusedCall;
 import org.farkas.report.TestOutcome;
 import org.jspecify.annotations.NullMarked;
@@ -106,7 +105,10 @@ final class LibraryTrial {
     }
     // Only the instrumented run can tell why such a test has aborted.
     result.failed.replaceAll(
-        (test, why) -> Optional.ofNullable(measured.failed.get(test)).filter(it -> it.startsWith(FORBIDDEN)).orElse(why));
+        (test, why) ->
+            Optional.ofNullable(measured.failed.get(test))
+                .filter(it -> it.startsWith(FORBIDDEN))
+                .orElse(why));
     result.slots.keySet().stream()
         .filter(it -> !measured.slots.containsKey(it))
         .forEach(it -> result.onlyPlain.put(it, measured.causeOf(it)));
@@ -202,7 +204,8 @@ final class LibraryTrial {
     if (passed.isPresent()) {
       FaultSite site = passed.get().site().within(context.root());
       if (!site.isTolerated(library.tolerated())) {
-        unexpected.putIfAbsent(passed.get().test(), "passes a fault that is not tolerated: " + site.text());
+        unexpected.putIfAbsent(
+            passed.get().test(), "passes a fault that is not tolerated: " + site.text());
       }
       return true;
     }

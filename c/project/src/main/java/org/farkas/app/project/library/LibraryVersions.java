@@ -1,15 +1,14 @@
 package org.farkas.app.project.library;
 
-import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -66,7 +65,8 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
                 .orElse(0);
         List<LibraryFile> now = groups(after, language, request, slots).get(target);
         if (now != null) {
-          CLibrary.Choices choices = new CLibrary.Choices(List.of(), List.of(), Map.of(), unshared(was, now), List.of());
+          CLibrary.Choices choices =
+              new CLibrary.Choices(List.of(), List.of(), Map.of(), unshared(was, now), List.of());
           all.add(
               new LibraryVersions(
                   new CLibrary(unit, was, choices, texts, before),
@@ -93,7 +93,7 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
   /** The outside functions that only one version calls. Their stubs would invent a difference. */
   private static Set<String> unshared(List<LibraryFile> was, List<LibraryFile> now) {
     Set<String> all =
-Externals.of(Stream.concat(was.stream(), now.stream()).map(LibraryFile::symbols).toList());
+        Externals.of(Stream.concat(was.stream(), now.stream()).map(LibraryFile::symbols).toList());
     all.removeIf(
         symbol ->
             Stream.of(was, now)

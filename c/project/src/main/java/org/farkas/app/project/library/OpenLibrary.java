@@ -1,29 +1,28 @@
 package org.farkas.app.project.library;
 
-import org.farkas.library.engine.FaultSite;
-import java.util.BitSet;
-import java.util.Map;
-import org.farkas.trace.ExistingCoverage;
-import org.farkas.criteria.Ledger;
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.criteria.Ledger;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.UsageExamples;
+import org.farkas.library.engine.FaultSite;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
@@ -33,6 +32,7 @@ import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.scenario.Scenario;
+import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 
 /** A library that is linked, with its interface and the form of its suite. */
@@ -107,7 +107,8 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
             .collect(Collectors.toSet());
     ExistingCoverage.Test all = new ExistingCoverage.Test("", file.marks().read(file.own(covered)));
     Ledger gap =
-        Ledger.of(file.model(), options.criterion(), functions).without(new ExistingCoverage(List.of(all)));
+        Ledger.of(file.model(), options.criterion(), functions)
+            .without(new ExistingCoverage(List.of(all)));
     return gap.items().size() + gap.pairs().size();
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.library.engine.LibrarySearch;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -19,6 +18,7 @@ import org.farkas.app.project.sources.PlainFolder;
 import org.farkas.base.GitIgnore;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.existing.ExistingOptions;
+import org.farkas.library.engine.LibrarySearch;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -171,8 +171,7 @@ final class ProjectTexts {
 
   /** A long file gives its start and its paragraphs. */
   Stream<String> samples() {
-    return read(unignored, ProjectTexts::isSample)
-        .stream()
+    return read(unignored, ProjectTexts::isSample).stream()
         .flatMap(
             it ->
                 it.length() <= MAX_SAMPLE_BYTES

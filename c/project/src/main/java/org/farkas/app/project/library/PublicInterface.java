@@ -39,7 +39,8 @@ record PublicInterface(
     String prototypes) {
   private static final Pattern CONSTANT =
       Pattern.compile("(?m)^\\h*#\\h*define\\h+([A-Z]\\w*)\\h+[-(~\\dA-Z][-+~()<|\\w\\h]*+$");
-  private static final Pattern FEATURE = Pattern.compile("(?m)^\\h*#\\h*define\\h+(_(?:GNU|DEFAULT)_SOURCE)\\h*$");
+  private static final Pattern FEATURE =
+      Pattern.compile("(?m)^\\h*#\\h*define\\h+(_(?:GNU|DEFAULT)_SOURCE)\\h*$");
   private static final Pattern MACRO_WITH_PARAMETERS =
       Pattern.compile("(?m)^\\h*#\\h*define\\h+(\\w+)\\(");
 
@@ -84,7 +85,10 @@ record PublicInterface(
             declared,
             declared.functions().stream()
                 .filter(
-it -> !it.fileLocal() && defined.contains(it.name()) && !it.name().startsWith("_"))
+                    it ->
+                        !it.fileLocal()
+                            && defined.contains(it.name())
+                            && !it.name().startsWith("_"))
                 .toList(),
             "");
       }
@@ -124,7 +128,8 @@ it -> !it.fileLocal() && defined.contains(it.name()) && !it.name().startsWith("_
   }
 
   private static String includes(List<Path> headers, UnaryOperator<Path> spelling) {
-    return features(headers) + SupportText.STANDARD_HEADERS
+    return features(headers)
+        + SupportText.STANDARD_HEADERS
         + "\n"
         + headers.stream()
             .map(spelling)
@@ -132,7 +137,9 @@ it -> !it.fileLocal() && defined.contains(it.name()) && !it.name().startsWith("_
             .collect(Collectors.joining());
   }
 
-  /** A header that asks the C library for more declarations must be heard before its first header. */
+  /**
+   * A header that asks the C library for more declarations must be heard before its first header.
+   */
   private static String features(List<Path> headers) {
     return headers.stream()
         .flatMap(it -> FEATURE.matcher(code(it)).results())

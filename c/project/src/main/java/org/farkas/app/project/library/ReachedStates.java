@@ -11,20 +11,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.app.project.existing.SandboxedCalls;
 import org.farkas.app.project.module.MeasuredModule;
 import org.farkas.base.FrontEndPass;
-import org.farkas.criteria.Criterion;
-import org.farkas.criteria.Ledger;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.testcase.recorded.RecordedCalls;
-import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -78,7 +73,8 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
 
   /** A criterion need not ask for every row that the tests lack. */
   private boolean hasOpenTargets(LibraryObject.Marked file, BitSet covered) {
-    return !MeasuredModule.suffices(library.options.criterion()) || library.openTargets(file, covered) > 0;
+    return !MeasuredModule.suffices(library.options.criterion())
+        || library.openTargets(file, covered) > 0;
   }
 
   private String compile(String text, int index) throws IOException {

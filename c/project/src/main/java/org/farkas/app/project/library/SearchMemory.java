@@ -1,18 +1,18 @@
 package org.farkas.app.project.library;
 
-import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.base.ContentHash;
-import org.farkas.library.engine.LossCause;
-import org.farkas.library.engine.FaultSite;
-import org.farkas.job.project.ProjectOptions;
-import org.farkas.library.engine.LibrarySearch;
-import org.farkas.base.ProjectFiles;
-import org.farkas.app.run.StoredLibrary;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.app.run.StoredLibrary;
+import org.farkas.base.ContentHash;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.project.ProjectOptions;
+import org.farkas.library.engine.FaultSite;
+import org.farkas.library.engine.LibrarySearch;
+import org.farkas.library.engine.LossCause;
 import org.jspecify.annotations.NullMarked;
 
 /** Tells whether the search of a library is worth repeating, although no decision has changed. */

@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.source.language.Language;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -17,6 +16,7 @@ import org.farkas.app.project.module.LibraryKills;
 import org.farkas.base.Budget;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.library.text.LibraryTest;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
@@ -67,7 +67,8 @@ record SearchRounds(
         LibrarySearch.run(
             engine,
             library.api(),
-            byYield(seeds.request(open.apply(wanted), mutants.unreached(), needsTest, stored, left)));
+            byYield(
+                seeds.request(open.apply(wanted), mutants.unreached(), needsTest, stored, left)));
     LibrarySearch.Result first = found;
     add.accept(found);
     mutants.take(found);
@@ -117,6 +118,11 @@ record SearchRounds(
             ? Math.max(usual, (long) (MOST_SHARE * share * context.remainingMillis()))
             : (long) (MOST_FACTOR * usual);
     return request.with(
-        request.limits().with(most, new LibrarySearch.Yield(Math.max(usual / 2, LEAST_MILLIS), (long) (most / MOST_SHARE))));
+        request
+            .limits()
+            .with(
+                most,
+                new LibrarySearch.Yield(
+                    Math.max(usual / 2, LEAST_MILLIS), (long) (most / MOST_SHARE))));
   }
 }

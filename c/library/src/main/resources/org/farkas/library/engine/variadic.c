@@ -1,0 +1,54 @@
+#include "variadic.h"
+
+#include "arguments.h"
+#include "feedback.h"
+#include "heap.h"
+#include "shadow.h"
+
+/* This is va_list in the System V ABI. Offsets beyond the registers select the memory. */
+struct argument_list {
+  unsigned integer_offset;
+  unsigned real_offset;
+  word *memory;
+  void *registers;
+};
+
+enum { END_OF_INTEGERS = 48, END_OF_REALS = 176, REAL_BYTES = 16, SURPLUS = 8 };
+
+static struct {
+  const struct operation *operation;
+  void *frame;
+} expected_list;
+
+void expect_argument_list(const struct step *step, void *frame) {
+  expected_list.operation = operation_of(step);
+  expected_list.frame = frame;
+}
+
+EXPORTED void farkas_guard_arguments(struct argument_list *list) {
+  const struct operation *operation = expected_list.operation;
+  void **of_function = *(void ***)__builtin_frame_address(0);
+  if (!run.active || run.thread || !operation || !operation->is_variadic
+      || *(void **)*of_function != expected_list.frame) {
+    return;
+  }
+  word *all =
+      (word *)allocate((operation->further_count + SURPLUS) * sizeof *all, MALLOC_ALIGNMENT, 1);
+  int count = 0;
+  int reals = 0;
+  for (int k = operation->count - operation->further_count; k < operation->count; k++) {
+    reals += operation->parameters[k].role == REAL;
+  }
+  *list = (struct argument_list){END_OF_INTEGERS, END_OF_REALS - REAL_BYTES * reals, all,
+                                 list->registers};
+  for (int k = operation->count - operation->further_count; k < operation->count; k++) {
+    int is_real = operation->parameters[k].role == REAL;
+    *(is_real ? (word *)(list->registers + END_OF_REALS - REAL_BYTES * reals--) : &all[count++]) =
+        call.values[k];
+  }
+  /* The C library reads without checks. What it finds here varies, so no test relies on it. */
+  for (int i = 0; i < SURPLUS; i++) {
+    all[count + i].number = layout.descends ? -1 : layout.spacing + 1;
+  }
+  memset(shadow(all + count), AROUND_ARGUMENT, SURPLUS);
+}
