@@ -154,6 +154,7 @@ class OneOwnerTest {
             "TaskRun");
     List<String> inCaches =
         List.of(
+            "EngineRuntime",
             "HostHeaders",
             "LibraryBitcode",
             "NativeLibraries",

@@ -190,7 +190,7 @@ public final class TestStatements {
   private void declareArray(String name, CType element, List<String> arguments) {
     int zeros = Integer.parseInt(arguments.removeLast());
     arguments.removeIf("NULL"::equals);
-    long count = arguments.size() + zeros;
+    int count = arguments.size() + zeros;
     if (zeros == 1 || arguments.isEmpty()) {
       arguments.add(element instanceof CType.Pointer ? "NULL" : "{0}");
     }
