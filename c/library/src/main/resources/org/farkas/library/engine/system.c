@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/sysinfo.h>
 
 #include "descriptors.h"
 #include "faults.h"
@@ -205,6 +206,10 @@ static long call_on_file(long number, long *arguments) {
     if (number != SYS_openat) {
       discard(LOST_BY_NO_FOLDER, "");
     }
+    /* The C library looks for settings of the machine in this way, and can do without them. */
+    if (*path == '/' && flags == (O_RDONLY | O_CLOEXEC)) {
+      return -ENOENT;
+    }
     return open_given_file((flags & O_ACCMODE) == O_RDONLY, path);
   }
   if (language.is_cpp && !(kind & IN_ANY_SUITE) && !is_status) {
@@ -286,6 +291,16 @@ EXPORTED long farkas_watch_call(long number, long *arguments) {
       if ((arguments[1] & FUTEX_CMD_MASK) != FUTEX_WAKE) {
         refuse(number);
       }
+      return 0;
+    case SYS_sched_getaffinity:
+      if (!language.is_cpp) {
+        refuse(number);
+      }
+      return -EPERM;
+    case SYS_sysinfo:
+      /* qsort() asks how much memory there is. */
+      *(struct sysinfo *)arguments[0] =
+          (struct sysinfo){.totalram = (4ul + layout.descends) << 30, .mem_unit = 1};
       return 0;
     case SYS_sched_yield:
       return 0;

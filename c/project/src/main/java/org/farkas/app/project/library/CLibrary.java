@@ -80,14 +80,14 @@ final class CLibrary extends OpenLibrary {
   /**
    * What the user and the committed suite decide.
    *
-   * @param stubs those of the committed suite
+   * @param stubs those of the committed suite, if there is one
    * @param linked further files, whose targets and mutants belong to another suite
    * @param refused functions outside the library that no test may reach, unless they allocate
    */
   record Choices(
       List<LibraryOptions.Fixture> fixtures,
       List<FaultSite> tolerated,
-      Map<String, String> stubs,
+      Optional<Map<String, String>> stubs,
       Set<String> refused,
       List<LibraryFile> linked) {}
 
@@ -110,10 +110,15 @@ final class CLibrary extends OpenLibrary {
       addFixture(each);
     }
     this.tolerated = choices.tolerated.stream().map(it -> it.within(context.root())).toList();
-    this.isProgram = redirects && own.stream().anyMatch(it -> it.hasMain() && hasUsualMain(it));
+    this.isProgram =
+        redirects
+            && choices.stubs.map(it -> it.containsKey("main")).orElse(true)
+            && own.stream().anyMatch(it -> it.hasMain() && hasUsualMain(it));
     this.externals =
         new LibraryExternals(
-            files, new LibraryExternals.Terms(choices.stubs, choices.refused, redirects), context);
+            files,
+            new LibraryExternals.Terms(choices.stubs.orElse(Map.of()), choices.refused, redirects),
+            context);
     this.program =
         new LibraryProgram(
             files.stream().map(LibraryFile::compiled).toList(),
@@ -211,6 +216,9 @@ final class CLibrary extends OpenLibrary {
   Map<String, String> stubs() {
     Map<String, String> all = new TreeMap<>(externals.replacements);
     all.values().removeIf(it -> !SystemStubs.isStub(it) || it.equals(Externals.UNEXPECTED));
+    if (isProgram) {
+      all.put("main", Externals.MAIN);
+    }
     return all;
   }
 

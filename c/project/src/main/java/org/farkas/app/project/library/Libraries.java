@@ -209,7 +209,7 @@ public final class Libraries {
             : Optional.empty();
     List<LibraryFile> files = LibraryFile.of(ofC, 0, context, compiling);
     List<LibraryFile> programFiles = new ArrayList<>();
-    if (wants(Language.C)) {
+    if (addsLanguages || unjudged.stream().anyMatch(it -> it.unit().contains(OF_PROGRAM))) {
       attempt(
           "a program",
           () ->
@@ -362,7 +362,7 @@ public final class Libraries {
       stubs.values().removeIf(Externals.UNEXPECTED::equals);
     }
     return new CLibrary.Choices(
-        fixturesIn(Language.C), wishes.tolerated(), stubs, Set.of(), linked);
+        fixturesIn(Language.C), wishes.tolerated(), stored.map(_ -> stubs), Set.of(), linked);
   }
 
   private List<LibraryOptions.Fixture> fixturesIn(Language language) {

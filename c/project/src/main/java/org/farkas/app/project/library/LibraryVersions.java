@@ -8,7 +8,6 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -66,7 +65,8 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
         List<LibraryFile> now = groups(after, language, request, slots).get(target);
         if (now != null) {
           CLibrary.Choices choices =
-              new CLibrary.Choices(List.of(), List.of(), Map.of(), unshared(was, now), List.of());
+              new CLibrary.Choices(
+                  List.of(), List.of(), Optional.empty(), unshared(was, now), List.of());
           all.add(
               new LibraryVersions(
                   new CLibrary(unit, was, choices, texts, before),
