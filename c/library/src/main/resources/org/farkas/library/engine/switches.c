@@ -23,7 +23,8 @@ EXPORTED _Bool __farkas_switch_on(int number) {
     switches.first_step = MIN(switches.first_step, run.step);
     return 1;
   }
-  if (switches.active == NO_MUTANT && !switches.mutants[number].is_killed) {
+  if (switches.active == NO_MUTANT && number < switches.mutant_count
+      && !switches.mutants[number].is_killed) {
     if (!switches.nearness[number]) {
       switches.nearness[number] = 1 << REACHED;
       switches.reached[switches.reached_count++] = number;
