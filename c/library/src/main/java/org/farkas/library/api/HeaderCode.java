@@ -103,10 +103,6 @@ public final class HeaderCode {
     return parts;
   }
 
-  public boolean isMacro(String name) {
-    return macros.containsKey(name);
-  }
-
   /** The words in a definition, and in the definitions that it uses. */
   public Set<String> wordsOf(String name) {
     Set<String> all = new TreeSet<>();

@@ -137,7 +137,7 @@ final class EngineInput {
         type.cpp().isPresent(),
         type.isShown(),
         type.cpp().filter(CppInterface.Type::polymorphic).isPresent(),
-        type.type() instanceof CType.Pointer,
+        type.isList(),
         type.fields().stream().map(EngineInput::field).toList(),
         List.copyOf(api.basesOf(type)));
   }

@@ -417,7 +417,7 @@ final class CLibrary extends OpenLibrary {
                                     || it.getValue().givesFiles())),
                         true))
             .toList();
-    return asBytes(suite(bodies, framework).findings(bodies));
+    return LibraryTest.asBytes(suite(bodies, framework).findings(bodies));
   }
 
   /** Builds a program of {@link #printCalls} with some form of the library. */
@@ -489,7 +489,7 @@ final class CLibrary extends OpenLibrary {
             .toList();
     LinkedSuite suite = suite(bodies, framework);
     SequencedMap<String, String> texts = suite.files(bodies);
-    texts.replaceAll((_, text) -> asBytes(text));
+    texts.replaceAll((_, text) -> LibraryTest.asBytes(text));
     SuiteBuild build =
         SuiteBuild.of(
                 suite.request(),

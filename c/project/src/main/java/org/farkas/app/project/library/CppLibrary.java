@@ -375,7 +375,8 @@ final class CppLibrary extends OpenLibrary {
   Draft print(SequencedMap<String, LibraryTest> tests) {
     List<LinkedCppSuite.Body> bodies = bodies(tests);
     return new Draft(
-        new SuiteText(Map.of(suite.fileName(), asBytes(suite.text(bodies, support(bodies))))),
+        new SuiteText(
+            Map.of(suite.fileName(), LibraryTest.asBytes(suite.text(bodies, support(bodies))))),
         build(
             suite.fileName(),
             suite.catchStyle().map(CatchStyle::flag).stream().toList(),
@@ -420,7 +421,7 @@ final class CppLibrary extends OpenLibrary {
             .flatMap(List::stream)
             .map(Shell::word)
             .collect(Collectors.joining(" "));
-    return asBytes(suite.findings(bodies, support(bodies), command));
+    return LibraryTest.asBytes(suite.findings(bodies, support(bodies), command));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package org.farkas.app.project.library;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -226,9 +225,5 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
 
   final Optional<LibraryFile> fileAt(Path fromRoot) {
     return files.stream().filter(it -> it.source().file().equals(fromRoot)).findFirst();
-  }
-
-  static String asBytes(String text) {
-    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 }
