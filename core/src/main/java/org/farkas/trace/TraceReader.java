@@ -58,6 +58,16 @@ public final class TraceReader {
         Collections.unmodifiableSequencedSet(run.selections));
   }
 
+  /** Whether a run of the source without undefined behaviour could have left these words. */
+  public boolean fits(Trace trace) {
+    try {
+      new Run(trace).readAll();
+      return true;
+    } catch (DiagnosticException e) {
+      return false;
+    }
+  }
+
   /**
    * What the conditions gave so far of decisions that a trace leaves unfinished.
    *

@@ -17,18 +17,20 @@ import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.SanitizedRun;
 import org.farkas.testcase.fuzz.Fuzzer;
 import org.farkas.testcase.observed.Recorder;
+import org.farkas.trace.TraceReader;
 
 /**
  * Runs input vectors on a native program through its fork server. If the server is lost (it was
  * killed from outside), it is started anew once per run.
  *
- * <p>A run that wrote over its own recorder ends as {@code CRASHED} with code 0 and an empty trace
- * marked as truncated.
+ * <p>A run that wrote over its own recorder, or jumped into the middle of a decision, ends as
+ * {@code CRASHED} with code 0 and an empty trace marked as truncated.
  */
 public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
   private final NativeProgram program;
   private final ServerPool pool;
   private final ProgramAddresses symbols;
+  private final TraceReader traces;
   private ReplayServer server;
   private InitialVariables initial;
   private Supplier<Optional<NativeProgram>> forSearches = Optional::empty;
@@ -41,6 +43,7 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
     this.program = program;
     this.pool = pool;
     this.symbols = ProgramAddresses.of(program);
+    this.traces = new TraceReader(program.source());
     start();
   }
 
@@ -152,7 +155,7 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
 
   private NativeRun read(MessageReader answer, InputVector inputs, RunAddresses addresses) {
     try {
-      return new RunAnswer(program, symbols, addresses, initial)
+      return new RunAnswer(program, symbols, addresses, initial, traces)
           .read(answer, inputs.layout().function());
     } catch (BufferUnderflowException e) {
       throw new DiagnosticException(

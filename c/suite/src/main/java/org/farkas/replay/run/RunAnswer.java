@@ -9,12 +9,11 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.build.NativeProgram;
 import org.farkas.source.CType;
-import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.trace.Trace;
-import org.farkas.trace.TraceWord;
+import org.farkas.trace.TraceReader;
 
 /** Reads what a run left behind; the layout is in {@code shared.h}. */
 final class RunAnswer {
@@ -25,16 +24,19 @@ final class RunAnswer {
   private final ProgramAddresses symbols;
   private final RunAddresses addresses;
   private final InitialVariables initial;
+  private final TraceReader traces;
 
   RunAnswer(
       NativeProgram program,
       ProgramAddresses symbols,
       RunAddresses addresses,
-      InitialVariables initial) {
+      InitialVariables initial,
+      TraceReader traces) {
     this.program = program;
     this.symbols = symbols;
     this.addresses = addresses;
     this.initial = initial;
+    this.traces = traces;
   }
 
   NativeRun read(MessageReader answer, String function) {
@@ -50,11 +52,11 @@ final class RunAnswer {
     int[] calls = answer.words(program.stubs().size());
     int[] words = answer.words(wordCount);
     RunEnd runEnd = end(end, code);
-    if (!plausible(program.source(), words)) {
-      // a wild write into the recorder: nothing that it holds can be trusted
+    Trace trace = Trace.of(words, truncated);
+    if (!traces.fits(trace)) {
+      // A wild write has hit the recorder, or an address of code. No word can be trusted.
       runEnd = OVERWRITTEN;
-      words = new int[0];
-      truncated = true;
+      trace = Trace.of(new int[0], true);
     }
     Optional<ObjectValue> returned = Optional.empty();
     List<ObjectValue> after = List.of();
@@ -66,7 +68,7 @@ final class RunAnswer {
     }
     return new NativeRun(
         runEnd,
-        Trace.of(words, truncated),
+        trace,
         returned,
         after,
         variables,
@@ -102,27 +104,6 @@ final class RunAnswer {
       default ->
           throw DiagnosticException.internal("replay-protocol", "unknown end of a run: " + end);
     };
-  }
-
-  private static boolean plausible(SourceModel source, int[] words) {
-    int i = 0;
-    while (i < words.length) {
-      int payload = TraceWord.payload(words[i]);
-      boolean known =
-          switch (TraceWord.kind(words[i])) {
-            case TraceWord.CONDITION -> payload >>> 1 < source.conditions().size();
-            case TraceWord.BEGIN -> payload < source.decisions().size();
-            case TraceWord.END -> payload >>> 1 < source.decisions().size();
-            case TraceWord.SWITCH -> payload < source.switches().size();
-            case TraceWord.ENTER -> payload == 0;
-            default -> false;
-          };
-      if (!known) {
-        return false;
-      }
-      i += TraceWord.kind(words[i]) == TraceWord.SWITCH ? 3 : 1;
-    }
-    return i == words.length;
   }
 
   private Optional<ObjectValue> readReturned(MessageReader answer, String function) {

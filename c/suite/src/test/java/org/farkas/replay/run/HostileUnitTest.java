@@ -298,6 +298,14 @@ class HostileUnitTest {
     assertReturned(run, 1);
   }
 
+  /** A write over a function pointer or a return address can cause such a jump. */
+  @Test
+  void aJumpIntoTheMiddleOfADecisionIsACrash() {
+    NativeRun run = run("__farkas_end(2 * 4 + 1); return 0;");
+    assertThat(run.end()).isEqualTo(RunAnswer.OVERWRITTEN);
+    assertThat(run.trace().size()).isZero();
+  }
+
   @Test
   void overwritingTheRecorderIsNoticed() {
     // finds the recorder the way a wild loop would: it writes over every shared page there is
