@@ -92,6 +92,28 @@ class PlatformTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
+  void withoutLandlockLibraryTestsWriteNoFileAndTheSummarySaysSo() throws Exception {
+    Path file =
+        source(
+            """
+            #include <stdio.h>
+            int is_odd(int number) { return number % 2 ? 1 : 0; }
+            int save(int level) {
+              FILE *file = level > 3 ? fopen("level", "w") : NULL;
+              return file ? fclose(file) : -1;
+            }
+            """);
+    NativeBuild.Outcome outcome = generateOn(LimitedHost.NO_LANDLOCK, file, "--library=on");
+    assertThat(outcome.status()).as(outcome.output()).isZero();
+    assertThat(outcome.output()).contains("needs real files", "confines writes with Landlock");
+    assertThat(results().resolve("tests/test_unit_library.c"))
+        .content()
+        .contains("is_odd(")
+        .doesNotContain("farkas_use_folder();");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
   void javaNeedsLandlockButNotAllItsFeatures() throws Exception {
     Path file =
         Files.writeString(

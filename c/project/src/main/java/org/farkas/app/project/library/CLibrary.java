@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,24 +14,16 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
-import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
-import org.farkas.emit.LinkedSuite;
-import org.farkas.emit.PlainStyle;
-import org.farkas.emit.SuiteStyle;
 import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.emit.request.OtherFile;
-import org.farkas.emit.syntax.CharacterText;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
-import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.TableSeeds;
 import org.farkas.library.api.UsageExamples;
@@ -45,7 +36,6 @@ import org.farkas.library.engine.SystemStubs;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.library.text.SupportText;
 import org.farkas.library.text.TestStatements;
-import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.FunctionInfo;
@@ -58,6 +48,8 @@ import org.jspecify.annotations.NullMarked;
 final class CLibrary extends OpenLibrary {
   private static final Pattern USUAL_MAIN =
       Pattern.compile("\\bint\\s+main\\s*\\(\\s*(\\)|(void|int|const)\\b)");
+  private static final Pattern INCLUDE =
+      Pattern.compile("#\\h*include\\h*[\"<](?:[\\w./-]*/)?([\\w.-]+)[\">]");
 
   final PublicInterface exposed;
   private final LibraryProgram program;
@@ -67,15 +59,15 @@ final class CLibrary extends OpenLibrary {
   private final List<FunctionInfo> fixtures = new ArrayList<>();
   final LibraryExternals externals;
   private final List<FaultSite> tolerated;
-  private final boolean isProgram;
+  final boolean isProgram;
 
   /** Whether nothing suggests that others call the functions in its headers. */
   private final boolean isOnlyProgram;
 
-  private final Optional<TestFramework> framework;
+  final Optional<TestFramework> framework;
 
   /** Whether the suite can redirect the calls of the library. */
-  private final boolean redirects;
+  final boolean redirects;
 
   /**
    * What the user and the committed suite decide.
@@ -143,7 +135,7 @@ final class CLibrary extends OpenLibrary {
     texts.callers().forEach(examples::read);
     this.isOnlyProgram =
         isProgram
-            && examples.orders.isEmpty()
+            && !isIncludedBy(texts.callers())
             && own.stream()
                 .allMatch(
                     it ->
@@ -154,6 +146,16 @@ final class CLibrary extends OpenLibrary {
                 .noneMatch(installed::contains);
     this.api = api(inHeaders);
     DebugLog.log("%s has %d operations from %s", unit, api.operations().size(), exposed.headers());
+  }
+
+  /** A manual may name the functions of a program, but only a caller includes its files. */
+  private boolean isIncludedBy(List<String> callers) {
+    List<Path> included =
+        Stream.concat(exposed.headers().stream(), own.stream().map(it -> it.source().file()))
+            .toList();
+    return callers.stream()
+        .flatMap(it -> INCLUDE.matcher(it).results())
+        .anyMatch(name -> included.stream().anyMatch(it -> it.endsWith(name.group(1))));
   }
 
   private static boolean hasUsualMain(LibraryFile file) {
@@ -199,7 +201,7 @@ final class CLibrary extends OpenLibrary {
             redirects));
   }
 
-  private SupportText support(UnaryOperator<Path> spelling) {
+  SupportText support(UnaryOperator<Path> spelling) {
     return new SupportText(
         api,
         exposed.preamble(spelling, fixtures) + externals.variables,
@@ -274,150 +276,28 @@ final class CLibrary extends OpenLibrary {
     }
   }
 
-  /** The header that leads the library's calls of the system to the suite, if it needs one. */
-  Optional<OutputFile> stubHeader() {
-    return Optional.of(
-            Draft.file(
-                "stubs_" + unit + ".h",
-                "/* Compile each file of the library with -include and this header. Written by"
-                    + " Farkas. */\n"
-                    + Externals.aliases(externals.replacements)
-                    + (isProgram ? Externals.MAIN_MACRO : "")
-                    + "__attribute__((weak)) int farkas_needs_stub_header;\n"))
-        .filter(_ -> redirects && (isProgram || !externals.replacements.isEmpty()));
+  CSuitePrinter printer() {
+    return new CSuitePrinter(this);
   }
 
-  /**
-   * The aliases name the symbols that a file needs with the project's flags. These flags follow
-   * those that the user gives to the build of the suite, and keep the symbols the same. Otherwise
-   * the compiler would turn {@code malloc} and {@code memset} into {@code calloc}, the C library's
-   * headers would turn {@code open} into {@code __open_2} or {@code open64}, and link-time
-   * optimisation would apply the aliases to the stubs themselves.
-   */
-  private List<String> flagsThatKeepSymbols() {
-    List<String> flags = new ArrayList<>(List.of("-fno-lto"));
-    externals.replacements.keySet().stream()
-        .filter(Externals::isAllocator)
-        .forEach(it -> flags.add("-fno-builtin-" + it));
-    if (hasSystemStubs()) {
-      flags.add("-Wp,-U_FORTIFY_SOURCE");
-    }
-    return flags;
-  }
-
-  /** All files of a program must agree on the size of an offset. */
-  private List<String> flagsOf(LibraryFile file) {
-    List<String> flags = suiteFlags(file);
-    return stubHeader().isPresent() && hasSystemStubs()
-        ? Stream.concat(Stream.of("-U_FILE_OFFSET_BITS", "-U_TIME_BITS"), flags.stream()).toList()
-        : flags;
-  }
-
-  private boolean hasSystemStubs() {
-    return !externals.replacements.keySet().stream().allMatch(Externals::isAllocator);
-  }
-
-  private boolean hasEqualFlags() {
-    return files.stream().map(this::suiteFlags).distinct().count() == 1;
-  }
-
-  private LinkedSuite suite(List<LinkedSuite.Body> tests, Optional<? extends SuiteStyle> style) {
-    List<String> first = flagsOf(files.getFirst());
-    boolean alike = hasEqualFlags();
-    List<OtherFile> others = new ArrayList<>();
-    for (LibraryFile file : files) {
-      List<String> flags = new ArrayList<>(alike ? List.of() : flagsOf(file));
-      if (stubHeader().isPresent()) {
-        flags.addAll(flagsThatKeepSymbols());
-        flags.addAll(List.of("-I.", "-include", Draft.name(stubHeader().get())));
-      }
-      flags.addAll(file.hasMain() && !isProgram ? List.of(OtherFile.RENAMES_MAIN) : List.of());
-      others.add(OtherFile.behind(others, pathOf(file.source()), flags));
-    }
-    SupportText support = support(context.tests()::relativize);
-    String guard =
-        stubHeader()
-            .map(
-                it ->
-                    "/* Without %s, the library would call the real system. */\nextern int farkas_needs_stub_header;\nint *farkas_stub_header = &farkas_needs_stub_header;\n\n"
-                        .formatted(Draft.name(it)))
-            .orElse("");
-    return new LinkedSuite(
-        unit,
-        style,
-        support.preamble(),
-        guard + support.forSuite(tests.stream().map(LinkedSuite.Body::statements).toList()),
-        support.resets(),
-        others,
-        first,
-        externals.libraries);
+  @Override
+  Draft print(SequencedMap<String, LibraryTest> tests) {
+    return printer().print(tests);
   }
 
   @Override
   String printPlain(List<LibraryTest> tests) {
-    List<LinkedSuite.Body> bodies =
-        IntStream.range(0, tests.size())
-            .mapToObj(
-                i ->
-                    new LinkedSuite.Body(
-                        Integer.toString(i + 1),
-                        TestStatements.of(api, tests.get(i), false),
-                        false))
-            .toList();
-    return suite(bodies, Optional.of(new PlainStyle())).files(bodies).firstEntry().getValue();
+    return printer().printPlain(tests);
   }
 
-  /** The tests folder does not have the present header of stubs yet. */
   @Override
   SuiteCompiler plainCompiler() {
-    Map<String, String> headers = new HashMap<>();
-    try {
-      for (OutputFile each : stubHeader().stream().toList()) {
-        Path file = Files.write(context.newFolder().resolve(Draft.name(each)), each.content());
-        headers.put(Draft.name(each), file.toString());
-      }
-    } catch (IOException e) {
-      throw NativeBuild.scratchFailure(context.scratch(), e);
-    }
-    LinkedSuite suite = suite(List.of(), framework);
-    List<SuiteBuild.Part> parts = new ArrayList<>();
-    parts.add(
-        new SuiteBuild.Part(
-            "tests.c", Stream.concat(suite.flags().stream(), Stream.of(projectFlag())).toList()));
-    for (OtherFile each : suite.others()) {
-      Stream<String> common = hasEqualFlags() ? suite.flags().stream() : Stream.empty();
-      Stream<String> own = each.renamings().stream().map(it -> headers.getOrDefault(it, it));
-      parts.add(new SuiteBuild.Part(each.path(), Stream.concat(common, own).toList()));
-    }
-    return compiler(
-        new SuiteBuild("tests", false, List.of(), parts, externals.libraries), context.tests());
-  }
-
-  /** A program that runs in a scratch folder finds the samples by an absolute path. */
-  private String projectFlag() {
-    return "-DFARKAS_PROJECT=" + CharacterText.string(context.root() + "/");
+    return printer().plainCompiler();
   }
 
   @Override
   String printCalls(SequencedMap<String, LibraryTest> tests) {
-    // A stored scenario does not say whether it touches files.
-    boolean opensFiles = externals.replacements.values().stream().anyMatch(SystemStubs::opensFiles);
-    List<LinkedSuite.Body> bodies =
-        tests.entrySet().stream()
-            .map(
-                it ->
-                    new LinkedSuite.Body(
-                        it.getKey(),
-                        statements(
-                            LibraryTest.unchecked(
-                                it.getValue().scenario(),
-                                opensFiles
-                                    || isProgram
-                                    || it.getValue().usesFolder()
-                                    || it.getValue().givesFiles())),
-                        true))
-            .toList();
-    return LibraryTest.asBytes(suite(bodies, framework).findings(bodies));
+    return printer().printCalls(tests);
   }
 
   /** Builds a program of {@link #printCalls} with some form of the library. */
@@ -463,55 +343,16 @@ final class CLibrary extends OpenLibrary {
   private List<String> flagsOfCalls() {
     return Stream.concat(
             files.getFirst().flags().original().stream(),
-            Stream.of("-iquote", context.tests().toString(), "-DFARKAS_SECONDS=2", projectFlag()))
+            Stream.of(
+                "-iquote",
+                context.tests().toString(),
+                "-DFARKAS_SECONDS=2",
+                printer().projectFlag()))
         .toList();
   }
 
   @Override
   boolean mayBlameStubs(boolean afterCallback) {
     return (afterCallback && !externals.missing.isEmpty()) || !externals.variables.isEmpty();
-  }
-
-  @Override
-  Draft print(SequencedMap<String, LibraryTest> tests) {
-    boolean checksLeaks =
-        redirects
-            && (externals.replacements.keySet().stream().anyMatch(Externals::isAllocator)
-                || api.has(FakeFunction.Kind.ALLOCATE));
-    List<LinkedSuite.Body> bodies =
-        tests.entrySet().stream()
-            .map(
-                it ->
-                    new LinkedSuite.Body(
-                        it.getKey(),
-                        TestStatements.of(api, it.getValue(), checksLeaks),
-                        it.getValue().keepsState()))
-            .toList();
-    LinkedSuite suite = suite(bodies, framework);
-    SequencedMap<String, String> texts = suite.files(bodies);
-    texts.replaceAll((_, text) -> LibraryTest.asBytes(text));
-    SuiteBuild build =
-        SuiteBuild.of(
-                suite.request(),
-                Optional.empty(),
-                List.copyOf(texts.keySet()),
-                framework,
-                context.tests())
-            .withLibraries(externals.libraries)
-            .with(toolchain);
-    return new Draft(
-        new SuiteText(texts),
-        hasEqualFlags()
-            ? build
-            : build.withParts(
-                build.parts().stream()
-                    .map(
-                        it ->
-                            build.ownParts().contains(it)
-                                ? new SuiteBuild.Part(it.source(), build.flagsOf(it))
-                                : it)
-                    .toList(),
-                false),
-        stubHeader().stream().toList());
   }
 }

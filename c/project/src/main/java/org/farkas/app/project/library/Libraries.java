@@ -24,7 +24,6 @@ import org.farkas.job.project.ProjectOptions;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.engine.Externals;
-import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.report.LibraryFunnel;
 import org.farkas.report.LibraryReport;
@@ -166,15 +165,6 @@ public final class Libraries {
         .sum();
   }
 
-  /** A file that does not compile leaves a gap in the numbers. */
-  private static int endSlot(List<LibraryFile> files) {
-    return files.stream()
-        .flatMap(it -> it.compiled().marked().stream())
-        .mapToInt(LibraryObject.Marked::endSlot)
-        .max()
-        .orElse(0);
-  }
-
   private void runAll() {
     ProjectOptions options = context.options();
     List<ModuleSource> ofC = context.candidates(Language.C);
@@ -214,9 +204,10 @@ public final class Libraries {
           "a program",
           () ->
               programFiles.addAll(
-                  LibraryFile.of(context.programs(ofC), endSlot(files), context, compiling)));
+                  LibraryFile.of(
+                      context.programs(ofC), LibraryFile.endSlot(files), context, compiling)));
     }
-    int cSlots = Math.max(endSlot(files), endSlot(programFiles));
+    int cSlots = Math.max(LibraryFile.endSlot(files), LibraryFile.endSlot(programFiles));
     List<LibraryFile> cppFiles = new ArrayList<>();
     if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
       attempt(

@@ -71,7 +71,8 @@ record LibraryFile(
                 new FileBatches(context).of(sources, () -> limit.map(it -> it.slice(checkMillis))),
                 it -> {
                   requireTime(time);
-                  return alone(it, context, () -> read(it, context, time)).orElse(List.of());
+                  return alone(it, context, time, batch -> read(batch, context, time))
+                      .orElse(List.of());
                 })
             .stream()
             .flatMap(List::stream)
@@ -94,7 +95,8 @@ record LibraryFile(
                   return alone(
                       read.get(i).batch,
                       context,
-                      () -> compile(read.get(i), marks.get(i), context));
+                      time,
+                      _ -> compile(read.get(i), marks.get(i), context));
                 })
             .stream()
             .flatMap(Optional::stream)
@@ -105,21 +107,30 @@ record LibraryFile(
     return files;
   }
 
-  private interface Step<T> {
-    T run() throws IOException;
+  /** The end of the slots of some files. A file that does not compile leaves a gap in them. */
+  static int endSlot(List<LibraryFile> files) {
+    return files.stream()
+        .flatMap(it -> it.compiled.marked().stream())
+        .mapToInt(LibraryObject.Marked::endSlot)
+        .max()
+        .orElse(0);
   }
 
   /** A C file that does not compile costs only itself. Its functions count as missing. */
   private static <T> Optional<T> alone(
-      List<ModuleSource> batch, LibraryContext context, Step<T> step) throws IOException {
+      List<ModuleSource> batch,
+      LibraryContext context,
+      Budget time,
+      LibraryContext.Task<List<ModuleSource>, T> step)
+      throws IOException {
     try {
-      return Optional.of(step.run());
+      return Optional.of(step.run(batch));
     } catch (DiagnosticException e) {
       Path file = batch.getFirst().file();
       if (Language.of(file) != Language.C
           || context.whole().cancelled()
           || !context.sources().isTree()
-          || e.diagnostic().message().equals(tooSlow().diagnostic().message())
+          || time.over()
           || StoredLibrary.in(context.layout().resolve("")).stream()
               .anyMatch(it -> it.header().sources().contains(file.toString()))) {
         throw e;

@@ -44,8 +44,10 @@ final class LibraryGroups {
     SequencedMap<String, List<LibraryFile>> groups = new TreeMap<>();
     for (LibraryFile each :
         files.stream().sorted(Comparator.comparing(LibraryFile::hasMain)).toList()) {
+      // Some builds make no library, and only link its files into tests and examples.
+      BuildTarget target = targets.apply(each.source());
       List<LibraryFile> group =
-          groups.computeIfAbsent(targets.apply(each.source()).name(), _ -> new ArrayList<>());
+          groups.computeIfAbsent(target.isProduct() ? target.name() : "", _ -> new ArrayList<>());
       if (!share(group, SymbolTable.Linkage::strong, List.of(each))) {
         group.add(each);
       }

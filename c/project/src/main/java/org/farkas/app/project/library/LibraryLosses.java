@@ -46,19 +46,25 @@ final class LibraryLosses {
   }
 
   /**
-   * The outcome of each public function.
+   * The outcome of each public function, and the losses.
    *
    * @param tests all that the suite has
-   * @param successes the operations that they call successfully
+   * @param successes for each scenario, the operations that it calls successfully
    */
-  List<LibraryFunnel.Function> functions(Collection<LibraryTest> tests, Set<String> successes) {
+  LibraryFunnel funnel(Collection<LibraryTest> tests, Map<Scenario, Set<String>> successes) {
+    return new LibraryFunnel(functions(tests, successes), losses());
+  }
+
+  private List<LibraryFunnel.Function> functions(
+      Collection<LibraryTest> tests, Map<Scenario, Set<String>> successes) {
     Set<String> called =
         tests.stream()
             .flatMap(it -> it.scenario().operations().stream())
             .map(Scenario.Operation::name)
             .collect(Collectors.toSet());
     Set<String> succeeded =
-        successes.stream()
+        tests.stream()
+            .flatMap(it -> successes.getOrDefault(it.scenario(), Set.of()).stream())
             .flatMap(
                 it ->
                     Stream.concat(

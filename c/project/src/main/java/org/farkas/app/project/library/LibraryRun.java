@@ -231,18 +231,12 @@ final class LibraryRun {
     BitSet covered = new BitSet();
     slots.values().forEach(covered::or);
     LibraryLosses losses = new LibraryLosses(seeds, left.first(), covered);
-    List<LibraryTest> kept =
-        slots.keySet().stream().filter(added::containsKey).map(added::get).toList();
-    Set<String> succeeded =
-        kept.stream()
-            .flatMap(it -> successes.getOrDefault(it.scenario(), Set.of()).stream())
-            .collect(Collectors.toSet());
     blockingType = losses.blockingType();
     // The record does not say which calls of older tests succeed.
     funnel =
-        new LibraryFunnel(
-            kept.size() == slots.size() ? losses.functions(kept, succeeded) : List.of(),
-            losses.losses());
+        added.keySet().containsAll(slots.keySet())
+            ? losses.funnel(slots.keySet().stream().map(added::get).toList(), successes)
+            : new LibraryFunnel(List.of(), losses.losses());
   }
 
   /** Replaces the unedited tests, unless the new ones miss one of their targets. */

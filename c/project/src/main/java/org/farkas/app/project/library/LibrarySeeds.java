@@ -14,7 +14,6 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.library.api.UsageExamples;
-import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.model.Decision;
 import org.farkas.model.SwitchInfo;
@@ -99,7 +98,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
                 .map(it -> new LibrarySearch.Allowance(mostMillis, it.millisPerTest()))
                 .orElse(LibrarySearch.Allowance.UNLIMITED),
             LibrarySearch.Yield.IGNORED),
-        slots(),
+        LibraryFile.endSlot(library.files),
         wanted,
         mutants,
         needsTest,
@@ -129,16 +128,12 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
         library.tolerated());
   }
 
-  int slots() {
-    return library.marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
-  }
-
   /** Without time for a search, the engine prints what each seed shows. */
   LibrarySearch.Request replay(List<Scenario> scenarios) {
     return new LibrarySearch.Request(
         new LibrarySearch.Limits(
             0, 1, true, 0, 0, 0, 0, LibrarySearch.Allowance.UNLIMITED, LibrarySearch.Yield.IGNORED),
-        slots(),
+        LibraryFile.endSlot(library.files),
         new BitSet(),
         new BitSet(),
         _ -> false,

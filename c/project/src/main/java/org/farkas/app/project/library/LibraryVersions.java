@@ -77,7 +77,7 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
         CppLibrary old =
             new CppLibrary(unit + "_cpp", was, List.of(), PLAIN, _ -> true, texts, before);
         List<LibraryFile> now =
-            groups(after, language, request, new LibrarySeeds(old, texts).slots()).get(target);
+            groups(after, language, request, LibraryFile.endSlot(old.files)).get(target);
         if (now != null) {
           all.add(
               new LibraryVersions(
@@ -200,7 +200,12 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
       BitSet changed = seeds.slotsOf(request.edited());
       changed.or(others.slotsOf(request.edited()));
       old.program().addVersion(current.program());
-      search = search.comparing(Math.max(seeds.slots(), others.slots()), changed);
+      search =
+          search.comparing(
+              Math.max(
+                  LibraryFile.endSlot(seeds.library().files),
+                  LibraryFile.endSlot(others.library().files)),
+              changed);
     }
     List<LibraryTest> found =
         LibrarySearch.run(old.engine(), old.api(), search).tests().stream()

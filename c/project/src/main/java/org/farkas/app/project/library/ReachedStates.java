@@ -80,6 +80,7 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
   private String compile(String text, int index) throws IOException {
     String stubs =
         library
+            .printer()
             .stubHeader()
             .map(it -> new String(it.content(), StandardCharsets.ISO_8859_1))
             .orElse("");
