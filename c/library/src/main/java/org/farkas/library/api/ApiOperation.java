@@ -79,6 +79,11 @@ public record ApiOperation(
     return isVariadic() ? overload.length() - WITH_FURTHER.length() : 0;
   }
 
+  /** Whether the parameter at a position is one of these. */
+  public boolean isFurther(int position) {
+    return position >= parameters.size() - furtherCount();
+  }
+
   /** The other forms of a variadic function get tests only for what these cannot reach. */
   public boolean isUsualForm() {
     return furtherCount() == 0 || overload.equals(WITH_FURTHER + VariableArguments.INTEGER);

@@ -15,13 +15,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class VariableArguments {
   static final char INTEGER = 'i';
+  static final char LONG = 'l';
   static final char REAL = 'd';
   static final char TEXT = 's';
   static final char NULL = 'n';
   static final char ADDRESS = 'a';
   static final char UNKNOWN = '?';
 
-  private static final List<String> USUAL = List.of("", "i", "s", "sn", "d");
+  private static final List<String> USUAL = List.of("", "i", "s", "sn", "d", "l");
   private static final int MAX_OF_EXAMPLES = 4;
   private static final int MAX_ARGUMENTS = 6;
 
@@ -52,6 +53,7 @@ final class VariableArguments {
     CType wide = new CType.Int("long", Long.SIZE, true, CType.IntKind.OTHER, Long.BYTES);
     return switch (letter) {
       case INTEGER -> CType.Int.INT;
+      case LONG -> wide;
       case REAL -> new CType.Floating("double", Double.SIZE, Double.BYTES, Double.BYTES);
       case TEXT -> new CType.Pointer(CType.Int.CHAR, true, Long.BYTES);
       case ADDRESS -> new CType.Pointer(wide, false, Long.BYTES);

@@ -97,6 +97,12 @@ public record LibraryObject(
       void farkas_guard_arguments(void *);
       #define __builtin_va_start(list, ...) \\
         (__builtin_va_start(list, __VA_ARGS__), farkas_guard_arguments(list))
+      void farkas_check_argument(const void *, int, int);
+      #define __builtin_va_arg(list, type) __extension__({ \\
+        __typeof__(&(list)[0]) farkas_list = (list); \\
+        farkas_check_argument( \\
+            farkas_list, __builtin_classify_type(*(__typeof__(type) *)0), sizeof(type)); \\
+        __builtin_va_arg(farkas_list, type); })
       """
           .formatted(Externals.MAIN);
 

@@ -136,6 +136,10 @@ public final class TestStatements {
           && given.get(each.partner()) instanceof ScenarioValue.Address data
           && samples.contains(data.name())) {
         arguments.set(i, data.name() + ".size");
+      } else if (operation.isFurther(i)
+          && each.role() == Role.NUMBER
+          && !each.declared().equals(CType.Int.INT)) {
+        arguments.set(i, "(%s)%s".formatted(api.declare(each.declared(), ""), arguments.get(i)));
       }
     }
     return arguments;

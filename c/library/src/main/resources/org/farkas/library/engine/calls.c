@@ -13,6 +13,7 @@
 enum {
   WARM_UP_RUNS = 30000, /* A zeroed structure is used only if so many runs found no constructor. */
   CALL_TRIES = 200, /* The first half of these tries looks for a call that can use an object. */
+  MIN_DOCUMENT_BYTES = 3, /* The shortest text with a name and a value has so many bytes. */
 };
 
 /* A call that could make an object is chosen with one of these weights. */
@@ -119,13 +120,21 @@ int repeat_value(const struct scenario *scenario, struct step *step, int at) {
   return found;
 }
 
-/* A call often asks for something that an earlier one has read from a file. */
-static int take_word_of_file(const struct scenario *scenario, int at, struct argument *argument) {
+static int is_document(const struct step *step, int k) {
+  const struct argument *argument = &step->arguments[k];
+  return argument->mode == IN_FILE
+         || (has_bytes(step, k) && parameter_of(step, k)->type <= VOID_TYPE
+             && (argument->sample || argument->size >= MIN_DOCUMENT_BYTES));
+}
+
+/* A call often asks for something that an earlier one has read from a file or a text. */
+static int take_word_of_document(const struct scenario *scenario, int at,
+                                 struct argument *argument) {
   const struct argument *file = 0;
   int found = 0;
   for (const struct step *step = scenario->steps; step < scenario->steps + at; step++) {
     FOR_PARAMETERS(step) {
-      file = step->arguments[k].mode == IN_FILE && one_in(++found) ? &step->arguments[k] : file;
+      file = is_document(step, k) && one_in(++found) ? &step->arguments[k] : file;
     }
   }
   if (!file || one_in(2)) {
@@ -141,7 +150,7 @@ static int take_word_of_file(const struct scenario *scenario, int at, struct arg
     end++;
   }
   splice(argument, 0, 0, all.bytes + start, end - start);
-  return 1;
+  return end > start;
 }
 
 static int new_object(struct scenario *scenario, int at, struct step *step, int k, int depth) {
@@ -217,7 +226,7 @@ int new_value(struct scenario *scenario, int at, struct step *step, int k, int d
     return at;
   }
   if (role == DATA && parameter->type == TEXT_TYPE && parameter->constant
-      && take_word_of_file(scenario, at, argument)) {
+      && take_word_of_document(scenario, at, argument)) {
     return at;
   }
   if ((role == NUMBER || role == DATA || role == ANY) && one_in(role == NUMBER ? 4 : 3)

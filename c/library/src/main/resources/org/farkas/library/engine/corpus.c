@@ -23,6 +23,7 @@
 enum {
   STEP_COST = 20,
   LOOP_COST = 30,
+  UNCHECKED_LOOP_COST = 100, /* Its test may have no check at all, and would then be lost. */
   ODDITY_COST = 300,
   FAILED_CALL_COST = 40,
   PADDED_INPUT_COST = 40,
@@ -76,7 +77,7 @@ int is_wanted(int goal) {
 
 int cost_of(const struct scenario *scenario) {
   int cost = ODDITY_COST * run.oddities + FAILED_CALL_COST * run.failures + run.work / WORK_PER_COST
-             + TOLERATED_COST * (passed.count > 0);
+             + TOLERATED_COST * (passed.count > 0) + UNCHECKED_LOOP_COST * run.unchecked_loops;
   for (const struct step *step = scenario->steps, *end = step + body_size(scenario); step < end;
        step++) {
     cost += STEP_COST + (step->times > 1) * LOOP_COST + injects_failure(step) * FAILURE_COST;
@@ -210,6 +211,16 @@ static void keep_blocked(struct scenario *scenario) {
   }
 }
 
+/* Returns whether the scenario had a repeated call. */
+static int drop_repetitions(struct scenario *scenario) {
+  int had_one = 0;
+  for (int i = 0; i < scenario->count; i++) {
+    had_one |= scenario->steps[i].times > 1;
+    scenario->steps[i].times = 1;
+  }
+  return had_one;
+}
+
 int consider(struct scenario *scenario) {
   if (settings.compares) {
     compare_versions(scenario);
@@ -263,7 +274,13 @@ int consider(struct scenario *scenario) {
   cost = cost_of(scenario);
   if (!add_releases(scenario)) {
     shared->leaking++;
-    note_refused_entry(scenario, LOST_BY_LEAK);
+    scenario->count = body_size(scenario);
+    /* A repeated constructor loses its earlier objects, and one call may reach the same goals. */
+    if (drop_repetitions(scenario)) {
+      return consider(scenario);
+    }
+    execute(scenario, QUICK);
+    note_refused_entry(scenario, run.oddities + run.reuses ? LOST_BY_MISUSE : LOST_BY_LEAK);
     return 0;
   }
   if (!is_stable(scenario)) {

@@ -25,6 +25,8 @@ struct run {
   int touched_count;
   int oddities; /* It counts the arguments that are probably a misuse. */
   int failures; /* It counts the calls that have reported an error. */
+  int reuses; /* It counts the live objects and set variables that calls have filled again. */
+  int unchecked_loops; /* It counts the repeated calls whose results differ, and get no check. */
   long work;
   long granted_work; /* Its limit of work is higher by this much. */
   uint64_t path; /* This is a hash of its slots in order. */

@@ -62,6 +62,7 @@ void compared(UNUSED const void *left, UNUSED size_t left_size, UNUSED const voi
 
 /* The suite itself passes the variable arguments. */
 EXPORTED void farkas_guard_arguments(void) {}
+EXPORTED void farkas_check_argument(void) {}
 
 #define IGNORED(name) \
   EXPORTED void __sanitizer_cov_trace_##name(void) {}

@@ -44,6 +44,8 @@ void update_objects(struct step *step, word result, int failed, int freed) {
         && (parameter->partner >= 0 || parameter->is_array)) {
       farkas_note(step->operation << 8 | (SEVERAL_ELEMENTS + k));
     }
+    run.reuses += object && !is_new && object->state == LIVE
+                  && (parameter->initialises || (parameter->role == VARIABLE && !object->is_array));
     if (object && parameter->moves) {
       object->state = CONSUMED;
     }

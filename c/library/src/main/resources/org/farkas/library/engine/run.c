@@ -175,6 +175,7 @@ static void run_step(struct step *step) {
       .result = result,
   };
   run.failures += failed;
+  run.unchecked_loops += !same;
   update_objects(step, result, failed || injected, heap.freed_blocks > freed);
   take_result(step, result, same);
   if (!failed) {

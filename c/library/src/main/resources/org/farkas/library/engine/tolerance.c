@@ -14,6 +14,7 @@ void on_passed(struct passed_fault *fault) {
   fault->oddities = run.oddities;
 }
 
+/* A path in the code can have many spellings. The trial of the suite compares the whole path. */
 static int is_tolerated(const struct passed_fault *fault) {
   for (struct site *each = tolerance.sites; each < tolerance.sites + tolerance.count; each++) {
     if (each->kind == fault->kind && (!each->line || each->line == fault->where->line)
