@@ -248,6 +248,9 @@ public sealed interface CType {
     /** Each compiler's own header says what is in it (C11 7.17.8); the name is the same in all. */
     public static final String ATOMIC_FLAG = "atomic_flag";
 
+    /** The reason of the element of a {@code va_list}. */
+    public static final String ARGUMENT_LIST = "va_list objects";
+
     private static final String STREAM = "a stream of the C library";
 
     /** The C library's {@code FILE}: only the library looks into it. */

@@ -149,10 +149,23 @@ final class ApiBuilder {
   private static boolean isPassable(CType type) {
     return switch (type) {
       case CType.Record it -> PoolTypes.isDeclarable(it);
-      case CType.Pointer it ->
-          !(it.pointee() instanceof CType.Record to && to.spelling().contains("__va_list"));
+      case CType.Pointer it -> !isArgumentList(it);
       default -> PoolTypes.isPlainNumber(type);
     };
+  }
+
+  private static boolean isArgumentList(CType type) {
+    return type instanceof CType.Pointer it
+        && it.pointee() instanceof CType.Opaque to
+        && to.why().equals(CType.Opaque.ARGUMENT_LIST);
+  }
+
+  /** The parameters before the variable arguments, which may come as a {@code va_list}. */
+  private static List<CType> fixedParameters(CType.Function type) {
+    List<CType> all = type.parameters();
+    return all.size() > 1 && isArgumentList(all.getLast()) && !type.variadic()
+        ? all.subList(0, all.size() - 1)
+        : all;
   }
 
   private List<ApiParameter> paired(List<ApiParameter> parameters, boolean areMembers) {
@@ -161,29 +174,31 @@ final class ApiBuilder {
 
   private void addFunction(FunctionInfo function, Purpose purpose) {
     CType.Function type = function.type();
-    Optional<CType> foreign = type.parameters().stream().filter(it -> !isPassable(it)).findFirst();
+    List<CType> fixed = fixedParameters(type);
+    Optional<CType> foreign = fixed.stream().filter(it -> !isPassable(it)).findFirst();
     if (foreign.isPresent()) {
       uncallable.put(
           function.spelling(),
           foreign.get() instanceof CType.Pointer
-              ? "it takes a va_list"
+              ? "its va_list is not the last of several parameters"
               : "it takes a " + Declarators.spell(foreign.get()).orElse("type without a name"));
     } else if (type.parameters().size() > function.parameters().size()
         || type.parameters().size() > ApiOperation.MAX_PARAMETERS - ApiOperation.MAX_ELEMENTS) {
       uncallable.put(function.spelling(), "its parameters are unknown or too many");
-    } else if (type.variadic()) {
+    } else if (type.variadic() || fixed.size() < type.parameters().size()) {
+      String form = type.variadic() ? ApiOperation.WITH_FURTHER : ApiOperation.WITH_LIST;
       VariableArguments.of(function, request.examples())
-          .forEach(it -> addCall(function, purpose, it));
+          .forEach(it -> addCall(function, purpose, form, it));
     } else {
-      addCall(function, purpose, "");
+      addCall(function, purpose, "", "");
     }
   }
 
   /** The further arguments are a list of {@link VariableArguments}. */
-  private void addCall(FunctionInfo function, Purpose purpose, String further) {
+  private void addCall(FunctionInfo function, Purpose purpose, String form, String further) {
     CType.Function type = function.type();
     List<ApiParameter> all = new ArrayList<>();
-    for (CType each : type.parameters()) {
+    for (CType each : fixedParameters(type)) {
       String name = function.parameters().get(all.size()).name();
       all.add(parameter(name.isEmpty() ? String.valueOf(all.size() + 1) : name, each));
     }
@@ -203,7 +218,7 @@ final class ApiBuilder {
             purpose,
             parameters,
             result(type.result()),
-            type.variadic() ? ApiOperation.WITH_FURTHER + further : "",
+            form + further,
             Optional.empty()));
   }
 

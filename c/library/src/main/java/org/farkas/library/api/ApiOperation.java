@@ -33,7 +33,11 @@ public record ApiOperation(
   /** The last parameter of a program: the file that is its standard input. */
   public static final String INPUT = "input";
 
+  /** The overload of a variadic function starts so. A letter for each further argument follows. */
   static final String WITH_FURTHER = "with_";
+
+  /** The same for a function that takes these arguments as a {@code va_list}. */
+  static final String WITH_LIST = "list_";
 
   /** {@code model.h} has the same names. */
   public enum Purpose {
@@ -74,9 +78,14 @@ public record ApiOperation(
     return cpp.isEmpty() && !overload.isEmpty();
   }
 
+  /** Whether it passes them as a {@code va_list}. */
+  public boolean passesList() {
+    return isVariadic() && overload.startsWith(WITH_LIST);
+  }
+
   /** How many variable arguments it passes. Its overload has a letter for each. */
   public int furtherCount() {
-    return isVariadic() ? overload.length() - WITH_FURTHER.length() : 0;
+    return isVariadic() ? overload.length() - overload.indexOf('_') - 1 : 0;
   }
 
   /** Whether the parameter at a position is one of these. */
@@ -86,7 +95,7 @@ public record ApiOperation(
 
   /** The other forms of a variadic function get tests only for what these cannot reach. */
   public boolean isUsualForm() {
-    return furtherCount() == 0 || overload.equals(WITH_FURTHER + VariableArguments.INTEGER);
+    return furtherCount() == 0 || overload.endsWith("_" + VariableArguments.INTEGER);
   }
 
   /** Whether it runs a function of the library, which then needs tests. */

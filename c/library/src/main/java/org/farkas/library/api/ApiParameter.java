@@ -37,7 +37,7 @@ public record ApiParameter(
     LENGTH,
     /** An array of numbers. */
     DATA,
-    /** The end of such an array. */
+    /** The end of such an array, or of the one that a variable points into. */
     END,
     /** A void pointer without a length. */
     ANY,

@@ -34,14 +34,14 @@ final class LengthPairs {
     for (int i = 1; i < all.size(); i++) {
       ApiParameter each = all.get(i);
       if (each.role() == Role.DATA
-          && all.get(i - 1).role() == Role.DATA
+          && (all.get(i - 1).role() == Role.DATA || (!areMembers && isCursor(all.get(i - 1))))
           && each.mayBeNull()
           && all.get(i - 1).mayBeNull()
           && each.type() == all.get(i - 1).type()
           && each.isConstant() == all.get(i - 1).isConstant()
           && isEndOf(all.get(i - 1).name(), each.name())) {
         all.set(i, each.pairedWith(i - 1, Role.END));
-        all.set(i - 1, all.get(i - 1).pairedWith(i, Role.DATA));
+        all.set(i - 1, all.get(i - 1).pairedWith(i, all.get(i - 1).role()));
       }
     }
     pair(
@@ -91,6 +91,11 @@ final class LengthPairs {
         && PLURAL.matcher(array.name()).matches()
         && (COUNT.matcher(count.name()).matches()
             || BufferLengths.belong(array.name(), count.name(), false));
+  }
+
+  /** A parser moves such a pointer through its input. */
+  private static boolean isCursor(ApiParameter parameter) {
+    return parameter.role() == Role.VARIABLE && parameter.isConstant() && parameter.cpp().isEmpty();
   }
 
   private static boolean isEndOf(String start, String end) {

@@ -59,6 +59,7 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
       void *farkas_malloc(size_t), *farkas_calloc(size_t, size_t), *farkas_realloc(void *, size_t);
       void *farkas_reallocarray(void *, size_t, size_t);
       void farkas_free(void *), farkas_fail_allocation(int), farkas_note(long), farkas_unusable(void);
+      void farkas_guard_arguments(void *);
       long farkas_item_number(const void *);
       extern int farkas_observing, farkas_mutating;
       #define abort farkas_unusable
@@ -101,6 +102,10 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
         + part("allocations", api.operation("farkas_fail_allocation").isPresent())
         + part("streams", api.has(Role.STREAM))
         + shared(false, words::contains)
+        + ListAdapter.of(api).stream()
+            .filter(it -> words.contains(ListAdapter.calleeOf(it.operation())))
+            .map(it -> it.definition(call -> call))
+            .collect(Collectors.joining())
         + part("tolerated", words.contains("farkas_tolerates"))
         + part("folder", words.contains("farkas_use_folder") || readsSamples)
             .replace("PROJECT_PATH", ValueText.string(LibraryTest.asBytes(project)))
@@ -144,6 +149,13 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
             it ->
                 "extern __typeof__(%1$s) %2$s%1$s __attribute__((weak));\n".formatted(it, MUTATED))
         .forEach(out::append);
+    for (ListAdapter each : ListAdapter.of(api)) {
+      out.append(
+          each.definition(
+              call ->
+                  "(farkas_guard_arguments(rest), %s)"
+                      .formatted(ofEitherCopy(each.operation(), call))));
+    }
     if (api.has(Purpose.PROGRAM)) {
       out.append(
           "int farkas_other_main(int, char **, char **), %sfarkas_other_main(int, char **, char **) __attribute__((weak));\n"
@@ -195,6 +207,12 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
             .collect(Collectors.joining("", "", "} else { " + call(macro) + " }"));
   }
 
+  /** With mutants, a call goes to the second copy of the library. */
+  private static String ofEitherCopy(ApiOperation operation, String call) {
+    return "farkas_mutating && %1$s%2$s ? %1$s%3$s : %3$s"
+        .formatted(MUTATED, operation.name(), call);
+  }
+
   private String call(ApiOperation operation) {
     boolean needsCasts = operation.isVariadic() || api.macros().containsKey(operation.name());
     List<String> arguments = new ArrayList<>();
@@ -205,11 +223,10 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
               ? "*(%s)%s".formatted(api.declare(each.declared(), "*"), word)
               : needsCasts ? "((%s)%s)".formatted(api.declare(each.declared(), ""), word) : word);
     }
-    String value = "%s(%s)".formatted(operation.name(), String.join(", ", arguments));
-    if (isOfLibrary(operation)) {
-      value =
-          "farkas_mutating && %1$s%2$s ? %1$s%3$s : %3$s"
-              .formatted(MUTATED, operation.name(), value);
+    String value =
+        "%s(%s)".formatted(ListAdapter.calleeOf(operation), String.join(", ", arguments));
+    if (isOfLibrary(operation) && !operation.passesList()) {
+      value = ofEitherCopy(operation, value);
     }
     ApiParameter result = operation.result();
     if (result.role() == Role.NOTHING) {

@@ -80,7 +80,7 @@ public final class TestStatements {
     Scenario.Operation step = test.scenario().operations().get(index);
     ApiOperation operation = api.operation(step).orElseThrow();
     List<String> arguments = arguments(operation, step);
-    String function = step.name();
+    String function = ListAdapter.calleeOf(operation);
     if (operation.purpose() == Purpose.PROGRAM) {
       String input = arguments.removeLast();
       if (!input.equals("NULL")) {
@@ -127,7 +127,7 @@ public final class TestStatements {
       String text = argument(each, given.get(arguments.size()));
       arguments.add(
           each.role() == Role.END && !text.equals("NULL")
-              ? arguments.get(each.partner()) + " + " + text
+              ? end(operation.part(each.partner()), arguments.get(each.partner()), text)
               : text);
     }
     for (int i = 0; i < arguments.size(); i++) {
@@ -143,6 +143,15 @@ public final class TestStatements {
       }
     }
     return arguments;
+  }
+
+  /** The end of an array, or of the data that a cursor points to. */
+  private static String end(ApiParameter start, String argument, String offset) {
+    if (start.role() != Role.VARIABLE) {
+      return argument + " + " + offset;
+    }
+    String cursor = argument.startsWith("&") ? argument.substring(1) : "*" + argument;
+    return offset.equals("0") ? cursor : cursor + " + " + offset;
   }
 
   private void assignMembers(ApiOperation operation, List<String> arguments) {
@@ -162,7 +171,7 @@ public final class TestStatements {
     if (operation.purpose() == Purpose.ARRAY) {
       declareArray(name, operation.result().pointee(), arguments);
     } else if (!operation.isStructure()) {
-      out.call(start + operation.name(), arguments, ";");
+      out.call(start + ListAdapter.calleeOf(operation), arguments, ";");
     } else if (isOnlyAnElement(name)) {
       elements.put(name, braced("", members(operation, arguments)));
     } else {

@@ -1,5 +1,6 @@
 #include "arguments.h"
 
+#include "faults.h"
 #include "feedback.h"
 #include "files.h"
 #include "heap.h"
@@ -189,6 +190,24 @@ static void *make_pointer(struct step *step, int k) {
   }
 }
 
+/* Returns the end of the data that a variable points into. The NUL of a text is no part of it. */
+static void *end_after_cursor(struct step *step, int k) {
+  const struct type *type = &library.types[parameter_of(step, k)->type];
+  byte **cursor = call.values[parameter_of(step, k)->partner].pointer;
+  if (cursor && !is_readable(cursor)) {
+    discard(LOST_BY_MISUSE, "");
+  }
+  byte *start = cursor ? *cursor : 0;
+  long count = 0;
+  while (start && count < MAX_CAPACITY && is_readable(start + (count + 1) * type->size - 1)) {
+    count++;
+  }
+  step->arguments[k].value = MAX(count - type->is_text, 0);
+  /* A loop would move the end with the cursor. */
+  step->times = 1;
+  return start ? start + step->arguments[k].value * type->size : 0;
+}
+
 void make_arguments(struct step *step) {
   FOR_PARAMETERS(step) {
     struct parameter *parameter = parameter_of(step, k);
@@ -219,7 +238,9 @@ void make_arguments(struct step *step) {
       argument->value = MIN(MAX(argument->value, 0), farkas_lengths[parameter->bound]);
       argument->counted = 0;
     }
-    if (parameter->role == END) {
+    if (parameter->role == END && parameter_of(step, partner)->role == VARIABLE) {
+      call.values[k].pointer = end_after_cursor(step, k);
+    } else if (parameter->role == END) {
       call.values[k].pointer =
           call.values[partner].pointer + argument->value * library.types[parameter->type].size;
     } else if (parameter->role == CELL && call.passed[k]) {

@@ -121,6 +121,10 @@ int use_descriptor(long number, int is_status, long *arguments, long *result) {
     descriptors.streams[given] = CLOSED_STREAM;
     return 1;
   }
+  /* The captured output has no positions. */
+  if (number == SYS_lseek && given != STDIN_FILENO && arguments[0] == descriptors.empty_file) {
+    discard(LOST_BY_STANDARD_STREAM, "");
+  }
   /* What is written through a copy would not be captured. */
   if (arguments[0] == descriptors.empty_file
       && (number == SYS_dup || number == SYS_pwrite64 || number == SYS_write

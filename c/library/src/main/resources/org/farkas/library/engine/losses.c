@@ -67,8 +67,9 @@ static void keep_example(struct loss *loss, struct scenario *scenario) {
   }
 }
 
-static int has_null_argument(const struct scenario *scenario) {
-  for (int i = 0; i <= run.step; i++) {
+/* Tells whether a step gets NULL, from some position up to the one that has failed. */
+static int has_null_argument(const struct scenario *scenario, int first) {
+  for (int i = first; i <= run.step; i++) {
     FOR_PARAMETERS(&scenario->steps[i]) {
       if (scenario->steps[i].arguments[k].mode == NULL_VALUE
           && !lists_elements(operation_of(&scenario->steps[i]))) {
@@ -84,11 +85,12 @@ static enum cause cause_of_fault(const struct scenario *scenario) {
     case UNUSABLE:
       return discarded.cause;
     case ASSERTION:
-      return LOST_BY_ASSERTION;
+      return has_null_argument(scenario, run.step) ? LOST_BY_MISUSE : LOST_BY_ASSERTION;
     case BEYOND_ARGUMENT:
       return LOST_BY_MISUSE;
     case PASSED:
-      return is_about_null() && has_null_argument(scenario) ? LOST_BY_MISUSE : LOST_BY_PASSED_FAULT;
+      return is_about_null() && has_null_argument(scenario, 0) ? LOST_BY_MISUSE
+                                                               : LOST_BY_PASSED_FAULT;
     default:
       return is_ordinary_fault(scenario) ? LOST_BY_FAULT : LOST_BY_MISUSE;
   }

@@ -152,9 +152,7 @@ static void put_successes(const struct scenario *scenario) {
   json_begin_array(&line, "successes");
   for (int i = 0; i < scenario->count && !injects_failure(&scenario->steps[i]); i++) {
     const struct step *step = &scenario->steps[i];
-    int lacks_object = operation_of(step)->count > 0 && parameter_of(step, 0)->role == OBJECT
-                       && step->arguments[0].mode == NULL_VALUE;
-    if (!effects[i].failed && !lacks_object) {
+    if (!effects[i].failed && !lacks_object(step)) {
       json_put_number(&line, NULL, step->operation);
     }
   }
@@ -253,7 +251,7 @@ static void print_loss(const struct loss *loss, int number) {
   json_end_array(&line);
   json_begin_array(&line, "operations");
   for (int i = 0; i < library.operation_count; i++) {
-    if (library.operations[i].loss == number) {
+    if (library.operations[i].loss == number && !library.operations[i].successes[0]) {
       json_put_number(&line, NULL, i);
     }
   }

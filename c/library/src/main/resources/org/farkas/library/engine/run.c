@@ -180,6 +180,8 @@ static void run_step(struct step *step) {
   take_result(step, result, same);
   if (!failed) {
     measure_outputs(step, pool.objects + old_objects);
+  }
+  if (!failed && !lacks_object(step)) {
     farkas_note(step->operation << 8 | (RESULT + effects[run.step].has_result));
   }
   if (observer.current) {

@@ -117,6 +117,12 @@ static inline int has_bytes(const struct step *step, int k) {
          || (step->arguments[k].mode == VALUE && (role == DATA || role == ANY || role == STREAM));
 }
 
+/* Tells whether a call gets NULL for its object. */
+static inline int lacks_object(const struct step *step) {
+  return operation_of(step)->count > 0 && parameter_of(step, 0)->role == OBJECT
+         && step->arguments[0].mode == NULL_VALUE;
+}
+
 /* Returns an argument that takes the object which a step has made. */
 static inline struct argument made_by(int id, int part) {
   return (struct argument){.mode = MADE, .from = id, .part = part};

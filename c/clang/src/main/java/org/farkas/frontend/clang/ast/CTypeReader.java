@@ -333,7 +333,7 @@ public final class CTypeReader {
     CXCursor declaration = clang_getCanonicalCursor(clang_getTypeDeclaration(canonical));
     long key = declaration.data(0).address();
     if (unqualified(canonical).equals(LIST_OF_ARGUMENTS)) {
-      return opaque(ARGUMENTS_SPELLING, canonical, "va_list objects");
+      return opaque(ARGUMENTS_SPELLING, canonical, CType.Opaque.ARGUMENT_LIST);
     }
     if (Cursors.name(declaration).equals(JUMP_ENVIRONMENT)) {
       return opaque(unqualified(canonical), canonical, "jmp_buf objects");
