@@ -126,7 +126,7 @@ public final class LibrarySearch {
           rule);
     }
 
-    long allMillis() {
+    public long allMillis() {
       return searchMillis + polishMillis + strengthenMillis;
     }
   }

@@ -40,6 +40,8 @@ public final class SystemStubs {
     add("open_stream", "fopen fopen64");
     add("temporary", "tmpfile tmpfile64");
     add("locale", "setlocale");
+    add("setting", "sysconf");
+    add("ready", "get_nprocs get_nprocs_conf");
     // Time and chance.
     add("time", "time");
     add("day", "gettimeofday");

@@ -46,6 +46,7 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
               "time",
               "zone",
               "locale",
+              "setting",
               "paths",
               "temporary",
               "socket",

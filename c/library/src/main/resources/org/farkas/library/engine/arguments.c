@@ -253,8 +253,9 @@ void make_arguments(struct step *step) {
     } else if (parameter->role == NUMBER && argument->mode == IN_FILE) {
       call.values[k].number = make_descriptor(step, k);
     } else if (parameter->role == NUMBER && parameter->is_path
-               && (unsigned long)argument->value <= STDERR_FILENO) {
-      /* The standard streams belong to the suite. */
+               && argument->value <= STDERR_FILENO) {
+      /* The standard streams belong to the suite. Only tests of errors pass no descriptor. */
+      run.oddities++;
       argument->value = extended(-1, parameter->bits, parameter->is_signed);
       argument->counted = 0;
       call.values[k].number = argument->value;

@@ -194,6 +194,7 @@ static int store(struct scenario *scenario, int cost) {
       entry->owned_goals += !is_detail(goal);
     }
   }
+  corpus.stored_count++;
   learn_from_success(entry);
   add_entry(entry);
   __sync_fetch_and_add(&shared->reached, gained);

@@ -11,7 +11,7 @@ enum {
   FAILURE_COST = 2000, /* An injected failure costs more than nearly any plain scenario. */
 };
 
-/* All but the last two fields point to shared memory. */
+/* All but the last three fields point to shared memory. */
 struct corpus {
   struct entry **cheapest; /* Each goal has its cheapest entry. */
   struct entry **holders; /* So has each feature. */
@@ -21,6 +21,7 @@ struct corpus {
   byte *before_assertions;
   int *needed; /* The scenario that is being shrunk must keep these features. */
   int needed_count;
+  int stored_count; /* This worker has stored so many entries. */
 };
 
 extern struct corpus corpus;

@@ -86,6 +86,10 @@ void forget_descriptor(int number) {
 
 long real_descriptor(int number) {
   if (number < 0) {
+    /* The library itself may pass -1 for a descriptor that it does not have. */
+    if (number < -1) {
+      learn_descriptor(number);
+    }
     return number;
   }
   if (number < STREAMS) {

@@ -16,6 +16,22 @@ enum {
   NEAR_BYTES = 64,
 };
 
+/* Samples get at least and at most this share of the work. */
+#define LEAST_SHARE 0.05
+#define MOST_SHARE 0.9
+
+/* Work and gains count for about so much further work. */
+#define MEMORY_WORK 1e8
+
+/* Each kind of scenario counts as having this gain beside its real ones. */
+#define PRIOR_GAINS 0.5
+
+/* This is what the worker has lately done without samples, and with them. */
+static struct {
+  double work;
+  double gains;
+} recent[2];
+
 text contents_of(const struct argument *argument) {
   static byte edited[MAX_SAMPLE_BYTES + MAX_EDITS * MAX_ADDED];
   if (!argument->sample) {
@@ -129,4 +145,32 @@ void grant_work_for(const struct argument *argument) {
     feedback.work_limit += more;
     run.granted_work += more;
   }
+}
+
+int has_sample(const struct scenario *scenario) {
+  for (int i = 0; i < scenario->count && seeds.file_count; i++) {
+    FOR_PARAMETERS(&scenario->steps[i]) {
+      if (scenario->steps[i].arguments[k].sample) {
+        return 1;
+      }
+    }
+  }
+  return 0;
+}
+
+void note_sample_work(int with_sample, long work, int has_paid) {
+  double kept = MEMORY_WORK / (MEMORY_WORK + work);
+  for (int i = 0; i < COUNT(recent); i++) {
+    recent[i].work *= kept;
+    recent[i].gains *= kept;
+  }
+  recent[with_sample].work += work;
+  recent[with_sample].gains += has_paid;
+}
+
+int is_time_for_samples(void) {
+  double without = (recent[0].gains + PRIOR_GAINS) / (recent[0].work + 1);
+  double with = (recent[1].gains + PRIOR_GAINS) / (recent[1].work + 1);
+  double share = MIN(MAX(with / (with + without), LEAST_SHARE), MOST_SHARE);
+  return recent[1].work <= share * (recent[0].work + recent[1].work);
 }

@@ -37,6 +37,18 @@ void change_sample(struct argument *argument, const struct parameter *parameter,
 /* Lets the current run do more work, because it has so much data. */
 void grant_work_for(const struct argument *argument);
 
+/* Tells whether some argument is a sample. */
+int has_sample(const struct scenario *scenario);
+
+/*
+ * Notes the work for a scenario with or without samples, and whether it has paid. One run with a
+ * sample can take as long as a thousand others.
+ */
+void note_sample_work(int with_sample, long work, int has_paid);
+
+/* Tells whether samples have lately had less work than their yield earns them. */
+int is_time_for_samples(void);
+
 static inline int edit_count(const struct argument *argument) {
   return argument->size / sizeof(struct edit);
 }

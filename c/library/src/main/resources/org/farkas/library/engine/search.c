@@ -7,6 +7,7 @@
 #include "model.h"
 #include "mutator.h"
 #include "random.h"
+#include "samples.h"
 #include "scenario.h"
 #include "shared.h"
 #include "switches.h"
@@ -14,6 +15,7 @@
 
 enum {
   GOALS_PER_TEST = 4, /* This estimates the number of tests while the search runs. */
+  WORK_PER_SKIP = 20,
   MIN_RUNS_PER_PICK = 8,
   SEEDS_PER_OPERATION = 6,
   LIBRARY_WORTH = 8, /* A slot is worth this many that only a direct test reaches. */
@@ -58,10 +60,35 @@ static enum mutation choose_mutation(void) {
   return MUTATIONS - 1;
 }
 
+/*
+ * Considers a scenario, unless it has a sample and must wait. A scenario without samples also pays
+ * if it only makes an entry simpler. Returns the number of new goals.
+ */
+static int try_scenario(struct scenario *scenario) {
+  int with_sample = has_sample(scenario);
+  if (with_sample && !is_time_for_samples()) {
+    worker.unshared_work += WORK_PER_SKIP;
+    return 0;
+  }
+  long work = worker.unshared_work;
+  int stored = corpus.stored_count;
+  int gained = consider(scenario);
+  note_sample_work(with_sample, worker.unshared_work - work,
+                   with_sample ? gained > 0 : corpus.stored_count > stored);
+  return gained;
+}
+
 static void change_entry(struct entry *entry) {
   static struct scenario parent;
   static struct scenario child;
+  unpack(&parent, entry);
+  if (has_sample(&parent) && !is_time_for_samples()) {
+    worker.unshared_work += WORK_PER_SKIP;
+    entry->spent += WORK_PER_PICK;
+    return;
+  }
   trace_parent(&parent, entry);
+  note_sample_work(has_sample(&parent), worker.unshared_work, 0);
   for (int runs = 0; worker.unshared_work < WORK_PER_PICK || runs < MIN_RUNS_PER_PICK; runs++) {
     enum mutation first = choose_mutation();
     long before = worker.unshared_work;
@@ -73,7 +100,7 @@ static void change_entry(struct entry *entry) {
         mutate(&child, next);
       }
     }
-    yields[first].gains += consider(&child) > 0;
+    yields[first].gains += try_scenario(&child) > 0;
     yields[first].work += worker.unshared_work - before;
   }
   entry->spent += worker.unshared_work;
@@ -96,7 +123,9 @@ static void try_seeds(void) {
                || library.operations[next % library.operation_count].purpose == PROGRAM) {
       add_call(&scenario, 0, next % library.operation_count, 0, 0);
     }
-    consider(&scenario);
+    /* A committed test or an example gets its run in any case. */
+    (next >= rounds && shared->next_seed <= rounds + seeds.count ? consider
+                                                                 : try_scenario)(&scenario);
   }
 }
 

@@ -135,7 +135,7 @@ final class CLibrary extends OpenLibrary {
     texts.callers().forEach(examples::read);
     this.isOnlyProgram =
         isProgram
-            && !isIncludedBy(texts.callers())
+            && (!choices.linked.isEmpty() || !isIncludedBy(texts.callers()))
             && own.stream()
                 .allMatch(
                     it ->

@@ -48,6 +48,9 @@ public final class Libraries {
   private static final long LEAST_COMPILE_MILLIS = 20_000;
   private static final long LEAST_PROGRAM_MILLIS = 6_000;
 
+  /** With less of the total budget left, the direct searches need all of it. */
+  private static final double LEAST_SHARE_FOR_PROGRAMS = 1.0 / 3;
+
   /** The later builds of a C++ library take about twice as long as its first compilation. */
   private static final double CPP_COMPILE_SHARE = 1.0 / 3;
 
@@ -198,16 +201,7 @@ public final class Libraries {
                             LEAST_COMPILE_MILLIS)))
             : Optional.empty();
     List<LibraryFile> files = LibraryFile.of(ofC, 0, context, compiling);
-    List<LibraryFile> programFiles = new ArrayList<>();
-    if (addsLanguages || unjudged.stream().anyMatch(it -> it.unit().contains(OF_PROGRAM))) {
-      attempt(
-          "a program",
-          () ->
-              programFiles.addAll(
-                  LibraryFile.of(
-                      context.programs(ofC), LibraryFile.endSlot(files), context, compiling)));
-    }
-    int cSlots = Math.max(LibraryFile.endSlot(files), LibraryFile.endSlot(programFiles));
+    int cSlots = LibraryFile.endSlot(files);
     List<LibraryFile> cppFiles = new ArrayList<>();
     if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
       attempt(
@@ -231,18 +225,6 @@ public final class Libraries {
                       texts,
                       left,
                       part.applyAsDouble(group)));
-      LibraryGroups.of(programFiles, context.sources().targets())
-          .forEach(
-              (target, group) -> {
-                List<LibraryFile> all = LibraryGroups.withNeeded(group, files);
-                if (group.stream().anyMatch(LibraryFile::hasMain)) {
-                  runOne(
-                      new Group(target, group, all.subList(group.size(), all.size()), true),
-                      texts,
-                      left,
-                      part.applyAsDouble(group));
-                }
-              });
     }
     LibraryGroups.of(cppFiles, context.sources().targets())
         .forEach(
@@ -252,6 +234,51 @@ public final class Libraries {
                     texts,
                     left,
                     part.applyAsDouble(group)));
+    if (wants(Language.C)) {
+      int firstSlot = Math.max(cSlots, LibraryFile.endSlot(cppFiles));
+      attempt("a program", () -> runPrograms(context.programs(ofC), files, firstSlot, texts));
+    }
+  }
+
+  /** Programs come after the libraries, and leave most of the remaining time to direct searches. */
+  private void runPrograms(
+      List<ModuleSource> sources,
+      List<LibraryFile> ofLibraries,
+      int firstSlot,
+      ProjectTexts texts) {
+    boolean hasSuite = unjudged.stream().anyMatch(it -> it.unit().contains(OF_PROGRAM));
+    if (sources.isEmpty() || !(addsLanguages || hasSuite)) {
+      return;
+    }
+    long total = context.options().totalMillis().orElse(DEFAULT_MILLIS);
+    long left = context.hasDeadline() ? context.remainingMillis() : total;
+    if (!hasSuite && left < LEAST_SHARE_FOR_PROGRAMS * total) {
+      throw noTimeForProgram();
+    }
+    Budget time = context.time((long) (SHARE * Math.max(0, left)));
+    List<LibraryFile> files =
+        LibraryFile.of(
+            sources,
+            firstSlot,
+            context,
+            Optional.of(time).filter(_ -> context.hasDeadline() && !hasSuite));
+    long millis = time.remainingMillis();
+    LibraryGroups.of(files, context.sources().targets())
+        .forEach(
+            (target, group) -> {
+              List<LibraryFile> all = LibraryGroups.withNeeded(group, ofLibraries);
+              if (group.stream().anyMatch(LibraryFile::hasMain)) {
+                runOne(
+                    new Group(target, group, all.subList(group.size(), all.size()), true),
+                    texts,
+                    millis,
+                    slots(group) / (double) Math.max(1, slots(files) + slots(ofLibraries)));
+              }
+            });
+  }
+
+  private static DiagnosticException noTimeForProgram() {
+    return LibraryProgram.failure("no time is left; give it a larger --total-budget");
   }
 
   private boolean wants(Language language) {
@@ -301,7 +328,7 @@ public final class Libraries {
                   && stored.isEmpty()
                   && context.hasDeadline()
                   && context.remainingMillis() < LEAST_PROGRAM_MILLIS) {
-                throw LibraryProgram.failure("no time is left; give it a larger --total-budget");
+                throw noTimeForProgram();
               }
               Budget share = context.time(millis);
               OpenLibrary library =

@@ -36,14 +36,17 @@ record SearchRounds(
     Consumer<LibrarySearch.Result> add,
     Collection<LibraryTest> added,
     double share) {
-  /** Without a deadline, a search with a high yield takes at most so many times its usual time. */
-  private static final double MOST_FACTOR = 2.6;
-
   /** The direct searches of one file take longer than this to start. */
   private static final long LEAST_MILLIS = 4_000;
 
-  /** With a deadline, all such searches take at most this share of the remaining time. */
-  private static final double MOST_SHARE = 0.55;
+  /** Without a deadline, all searches are taken to have so many times this one's usual time. */
+  private static final double FACTOR_WITHOUT_DEADLINE = 3.7;
+
+  /** A search with a high yield gets this share of the time that is not reserved. */
+  private static final double SHARE_OF_SPARE_TIME = 0.6;
+
+  private static final long RESERVE_MILLIS_PER_SLOT = 10;
+  private static final long MOST_RESERVE_MILLIS = 20_000;
 
   /**
    * What the searches leave.
@@ -112,17 +115,30 @@ record SearchRounds(
       return request;
     }
     LibraryContext context = library.context;
-    long usual = request.limits().searchMillis();
-    long most =
+    LibrarySearch.Limits limits = request.limits();
+    long usual = limits.searchMillis();
+    long available =
         context.hasDeadline()
-            ? Math.max(usual, (long) (MOST_SHARE * share * context.remainingMillis()))
-            : (long) (MOST_FACTOR * usual);
+            ? (long) (share * context.remainingMillis())
+            : (long) (FACTOR_WITHOUT_DEADLINE * usual);
+    long spare =
+        context.hasDeadline()
+            ? available - limits.allMillis() - reserveMillis(request.wanted().cardinality())
+            : available - usual;
     return request.with(
-        request
-            .limits()
-            .with(
-                most,
-                new LibrarySearch.Yield(
-                    Math.max(usual / 2, LEAST_MILLIS), (long) (most / MOST_SHARE))));
+        limits.with(
+            usual + (long) (SHARE_OF_SPARE_TIME * Math.max(0, spare)),
+            new LibrarySearch.Yield(Math.max(usual / 2, LEAST_MILLIS), available)));
+  }
+
+  /**
+   * What the direct searches keep in any case. Their builds and the trials take about as long as
+   * the builds so far, and their first passes cover the most.
+   */
+  private long reserveMillis(int slots) {
+    LibraryContext context = library.context;
+    long elapsed = context.whole().nowMillis() - context.startMillis();
+    return (long) (share * elapsed)
+        + Math.min(MOST_RESERVE_MILLIS, RESERVE_MILLIS_PER_SLOT * slots);
   }
 }
