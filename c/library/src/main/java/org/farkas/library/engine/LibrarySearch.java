@@ -126,7 +126,7 @@ public final class LibrarySearch {
           rule);
     }
 
-    public long allMillis() {
+    long allMillis() {
       return searchMillis + polishMillis + strengthenMillis;
     }
   }

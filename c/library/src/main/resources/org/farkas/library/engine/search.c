@@ -18,7 +18,8 @@ enum {
   WORK_PER_SKIP = 20,
   MIN_RUNS_PER_PICK = 8,
   SEEDS_PER_OPERATION = 6,
-  LIBRARY_WORTH = 8, /* A slot is worth this many that only a direct test reaches. */
+  MOST_WORTH = 8, /* A slot is worth up to this many that only a direct test reaches. */
+  MILLIS_PER_WORTH = 12000, /* It is worth one for each such time that the direct searches keep. */
   STALL_GOALS = 200, /* Progress means one more goal for each this many. */
 };
 
@@ -139,7 +140,8 @@ static int count_open_slots(void) {
 
 /*
  * The direct searches could have the remaining time for the open slots. This search keeps the time
- * while its yield in the last third promises more.
+ * while its yield in the last third promises more. Their first seconds cover the most, so the less
+ * time they have, the higher that yield must be.
  */
 static int yields_too_little(long now) {
   int moment = MIN(now * MOMENTS / settings.search_millis, MOMENTS - 1);
@@ -149,8 +151,9 @@ static int yields_too_little(long now) {
   }
   long open = shared->open_slots[moment];
   long gained = shared->open_slots[moment * 2 / 3] - open;
-  return now > settings.least_millis
-         && gained * LIBRARY_WORTH * (settings.rival_millis - now) < open * now / 3;
+  long left = settings.rival_millis - now;
+  double worth = MIN(MAX((double)left / MILLIS_PER_WORTH, 1), MOST_WORTH);
+  return now > settings.least_millis && gained * worth * left < open * now / 3;
 }
 
 /* The search has stalled when the last part of its time has added less than one goal in 200. */

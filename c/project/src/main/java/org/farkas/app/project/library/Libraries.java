@@ -48,8 +48,10 @@ public final class Libraries {
   private static final long LEAST_COMPILE_MILLIS = 20_000;
   private static final long LEAST_PROGRAM_MILLIS = 6_000;
 
-  /** With less of the total budget left, the direct searches need all of it. */
-  private static final double LEAST_SHARE_FOR_PROGRAMS = 1.0 / 3;
+  /** Programs leave this time to the direct searches of the libraries. */
+  private static final long RESERVE_MILLIS_PER_SLOT = 10;
+
+  private static final long MOST_RESERVE_MILLIS = 30_000;
 
   /** The later builds of a C++ library take about twice as long as its first compilation. */
   private static final double CPP_COMPILE_SHARE = 1.0 / 3;
@@ -250,19 +252,22 @@ public final class Libraries {
     if (sources.isEmpty() || !(addsLanguages || hasSuite)) {
       return;
     }
-    long total = context.options().totalMillis().orElse(DEFAULT_MILLIS);
-    long left = context.hasDeadline() ? context.remainingMillis() : total;
-    if (!hasSuite && left < LEAST_SHARE_FOR_PROGRAMS * total) {
+    long reserve = Math.min(MOST_RESERVE_MILLIS, RESERVE_MILLIS_PER_SLOT * slots(ofLibraries));
+    long left =
+        context.hasDeadline()
+            ? context.remainingMillis() - reserve
+            : context.options().totalMillis().orElse(DEFAULT_MILLIS);
+    if (!hasSuite && context.hasDeadline() && left < LEAST_PROGRAM_MILLIS) {
       throw noTimeForProgram();
     }
-    Budget time = context.time((long) (SHARE * Math.max(0, left)));
+    Budget time = context.time(Math.max(LEAST_PROGRAM_MILLIS, (long) (SHARE * left)));
     List<LibraryFile> files =
         LibraryFile.of(
             sources,
             firstSlot,
             context,
             Optional.of(time).filter(_ -> context.hasDeadline() && !hasSuite));
-    long millis = time.remainingMillis();
+    long millis = Math.max(LEAST_PROGRAM_MILLIS / 2, time.remainingMillis());
     LibraryGroups.of(files, context.sources().targets())
         .forEach(
             (target, group) -> {
@@ -272,7 +277,7 @@ public final class Libraries {
                     new Group(target, group, all.subList(group.size(), all.size()), true),
                     texts,
                     millis,
-                    slots(group) / (double) Math.max(1, slots(files) + slots(ofLibraries)));
+                    slots(group) / (double) Math.max(1, slots(files)));
               }
             });
   }

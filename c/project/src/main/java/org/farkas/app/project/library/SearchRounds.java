@@ -36,17 +36,17 @@ record SearchRounds(
     Consumer<LibrarySearch.Result> add,
     Collection<LibraryTest> added,
     double share) {
+  /** Without a deadline, all searches are taken to have so many times this one's usual time. */
+  private static final int FACTOR_WITHOUT_DEADLINE = 3;
+
   /** The direct searches of one file take longer than this to start. */
   private static final long LEAST_MILLIS = 4_000;
 
-  /** Without a deadline, all searches are taken to have so many times this one's usual time. */
-  private static final double FACTOR_WITHOUT_DEADLINE = 3.7;
+  /** The yield of a shorter search says little, so it keeps its usual time. */
+  private static final long SHORT_MILLIS = 10_000;
 
-  /** A search with a high yield gets this share of the time that is not reserved. */
-  private static final double SHARE_OF_SPARE_TIME = 0.6;
-
-  private static final long RESERVE_MILLIS_PER_SLOT = 10;
-  private static final long MOST_RESERVE_MILLIS = 20_000;
+  /** With shrinking and mutants, a search takes at most this share of the remaining time. */
+  private static final double MOST_SHARE = 0.55;
 
   /**
    * What the searches leave.
@@ -117,28 +117,15 @@ record SearchRounds(
     LibraryContext context = library.context;
     LibrarySearch.Limits limits = request.limits();
     long usual = limits.searchMillis();
+    long later = limits.polishMillis() + limits.strengthenMillis();
     long available =
         context.hasDeadline()
             ? (long) (share * context.remainingMillis())
-            : (long) (FACTOR_WITHOUT_DEADLINE * usual);
-    long spare =
-        context.hasDeadline()
-            ? available - limits.allMillis() - reserveMillis(request.wanted().cardinality())
-            : available - usual;
+            : FACTOR_WITHOUT_DEADLINE * (usual + later);
+    long certain = Math.max(usual / 2, Math.clamp(usual, LEAST_MILLIS, SHORT_MILLIS));
     return request.with(
         limits.with(
-            usual + (long) (SHARE_OF_SPARE_TIME * Math.max(0, spare)),
-            new LibrarySearch.Yield(Math.max(usual / 2, LEAST_MILLIS), available)));
-  }
-
-  /**
-   * What the direct searches keep in any case. Their builds and the trials take about as long as
-   * the builds so far, and their first passes cover the most.
-   */
-  private long reserveMillis(int slots) {
-    LibraryContext context = library.context;
-    long elapsed = context.whole().nowMillis() - context.startMillis();
-    return (long) (share * elapsed)
-        + Math.min(MOST_RESERVE_MILLIS, RESERVE_MILLIS_PER_SLOT * slots);
+            Math.max(usual, (long) (MOST_SHARE * available) - later),
+            new LibrarySearch.Yield(certain, available - later)));
   }
 }
