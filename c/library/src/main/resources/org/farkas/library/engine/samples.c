@@ -11,12 +11,13 @@
 enum {
   MAX_SAMPLE_BYTES = 1 << 20, /* ProjectTexts.java has the same limit. */
   WORK_PER_SAMPLE_BYTE = 16,
+  LONG_SAMPLE_BYTES = 16 << 10,
   WINDOW_BYTES = 16, /* One change stays within so many bytes. */
   HEADER_BYTES = 1024, /* Most formats describe their contents within so many bytes. */
   NEAR_BYTES = 64,
 };
 
-/* Samples get at least and at most this share of the work. */
+/* Long samples get at least and at most this share of the work. */
 #define LEAST_SHARE 0.05
 #define MOST_SHARE 0.9
 
@@ -26,7 +27,7 @@ enum {
 /* Each kind of scenario counts as having this gain beside its real ones. */
 #define PRIOR_GAINS 0.5
 
-/* This is what the worker has lately done without samples, and with them. */
+/* This is what the worker has lately done without long samples, and with them. */
 static struct {
   double work;
   double gains;
@@ -147,10 +148,11 @@ void grant_work_for(const struct argument *argument) {
   }
 }
 
-int has_sample(const struct scenario *scenario) {
+int has_long_sample(const struct scenario *scenario) {
   for (int i = 0; i < scenario->count && seeds.file_count; i++) {
     FOR_PARAMETERS(&scenario->steps[i]) {
-      if (scenario->steps[i].arguments[k].sample) {
+      int number = scenario->steps[i].arguments[k].sample;
+      if (number && seeds.files[number - 1].size > LONG_SAMPLE_BYTES) {
         return 1;
       }
     }
@@ -158,17 +160,17 @@ int has_sample(const struct scenario *scenario) {
   return 0;
 }
 
-void note_sample_work(int with_sample, long work, int has_paid) {
+void note_sample_work(int is_long, long work, int has_paid) {
   double kept = MEMORY_WORK / (MEMORY_WORK + work);
   for (int i = 0; i < COUNT(recent); i++) {
     recent[i].work *= kept;
     recent[i].gains *= kept;
   }
-  recent[with_sample].work += work;
-  recent[with_sample].gains += has_paid;
+  recent[is_long].work += work;
+  recent[is_long].gains += has_paid;
 }
 
-int is_time_for_samples(void) {
+int is_time_for_long_samples(void) {
   double without = (recent[0].gains + PRIOR_GAINS) / (recent[0].work + 1);
   double with = (recent[1].gains + PRIOR_GAINS) / (recent[1].work + 1);
   double share = MIN(MAX(with / (with + without), LEAST_SHARE), MOST_SHARE);

@@ -62,20 +62,20 @@ static enum mutation choose_mutation(void) {
 }
 
 /*
- * Considers a scenario, unless it has a sample and must wait. A scenario without samples also pays
+ * Considers a scenario, unless it has a long sample and must wait. Any other scenario also pays
  * if it only makes an entry simpler. Returns the number of new goals.
  */
 static int try_scenario(struct scenario *scenario) {
-  int with_sample = has_sample(scenario);
-  if (with_sample && !is_time_for_samples()) {
+  int is_long = has_long_sample(scenario);
+  if (is_long && !is_time_for_long_samples()) {
     worker.unshared_work += WORK_PER_SKIP;
     return 0;
   }
   long work = worker.unshared_work;
   int stored = corpus.stored_count;
   int gained = consider(scenario);
-  note_sample_work(with_sample, worker.unshared_work - work,
-                   with_sample ? gained > 0 : corpus.stored_count > stored);
+  note_sample_work(is_long, worker.unshared_work - work,
+                   is_long ? gained > 0 : corpus.stored_count > stored);
   return gained;
 }
 
@@ -83,13 +83,13 @@ static void change_entry(struct entry *entry) {
   static struct scenario parent;
   static struct scenario child;
   unpack(&parent, entry);
-  if (has_sample(&parent) && !is_time_for_samples()) {
+  if (has_long_sample(&parent) && !is_time_for_long_samples()) {
     worker.unshared_work += WORK_PER_SKIP;
     entry->spent += WORK_PER_PICK;
     return;
   }
   trace_parent(&parent, entry);
-  note_sample_work(has_sample(&parent), worker.unshared_work, 0);
+  note_sample_work(has_long_sample(&parent), worker.unshared_work, 0);
   for (int runs = 0; worker.unshared_work < WORK_PER_PICK || runs < MIN_RUNS_PER_PICK; runs++) {
     enum mutation first = choose_mutation();
     long before = worker.unshared_work;

@@ -48,11 +48,6 @@ public final class Libraries {
   private static final long LEAST_COMPILE_MILLIS = 20_000;
   private static final long LEAST_PROGRAM_MILLIS = 6_000;
 
-  /** Programs leave this time to the direct searches of the libraries. */
-  private static final long RESERVE_MILLIS_PER_SLOT = 10;
-
-  private static final long MOST_RESERVE_MILLIS = 30_000;
-
   /** The later builds of a C++ library take about twice as long as its first compilation. */
   private static final double CPP_COMPILE_SHARE = 1.0 / 3;
 
@@ -252,7 +247,7 @@ public final class Libraries {
     if (sources.isEmpty() || !(addsLanguages || hasSuite)) {
       return;
     }
-    long reserve = Math.min(MOST_RESERVE_MILLIS, RESERVE_MILLIS_PER_SLOT * slots(ofLibraries));
+    long reserve = SearchRounds.reserveMillis(slots(ofLibraries));
     long left =
         context.hasDeadline()
             ? context.remainingMillis() - reserve

@@ -45,8 +45,11 @@ record SearchRounds(
   /** The yield of a shorter search says little, so it keeps its usual time. */
   private static final long SHORT_MILLIS = 10_000;
 
-  /** With shrinking and mutants, a search takes at most this share of the remaining time. */
-  private static final double MOST_SHARE = 0.55;
+  /** A search that exceeds its usual time leaves this share of the remaining time. */
+  private static final double LEAST_RESERVED_SHARE = 0.25;
+
+  private static final long RESERVE_MILLIS_PER_SLOT = 15;
+  private static final long MOST_RESERVE_MILLIS = 28_000;
 
   /**
    * What the searches leave.
@@ -109,6 +112,11 @@ record SearchRounds(
     return new Result(unseen, mutants.kills(), first);
   }
 
+  /** The time that the trial and the first passes of the direct searches need for some slots. */
+  static long reserveMillis(int slots) {
+    return Math.min(MOST_RESERVE_MILLIS, RESERVE_MILLIS_PER_SLOT * slots);
+  }
+
   /** In C, a search gets less or more than its usual time, by what it finds. */
   private LibrarySearch.Request byYield(LibrarySearch.Request request) {
     if (library.language != Language.C) {
@@ -122,10 +130,14 @@ record SearchRounds(
         context.hasDeadline()
             ? (long) (share * context.remainingMillis())
             : FACTOR_WITHOUT_DEADLINE * (usual + later);
+    long reserve =
+        Math.max(
+            (long) (LEAST_RESERVED_SHARE * available),
+            reserveMillis(request.wanted().cardinality()));
     long certain = Math.max(usual / 2, Math.clamp(usual, LEAST_MILLIS, SHORT_MILLIS));
     return request.with(
         limits.with(
-            Math.max(usual, (long) (MOST_SHARE * available) - later),
+            Math.max(usual, available - later - reserve),
             new LibrarySearch.Yield(certain, available - later)));
   }
 }
