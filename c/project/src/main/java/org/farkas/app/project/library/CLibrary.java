@@ -21,6 +21,7 @@ import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.text.Include;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -48,8 +49,6 @@ import org.jspecify.annotations.NullMarked;
 final class CLibrary extends OpenLibrary {
   private static final Pattern USUAL_MAIN =
       Pattern.compile("\\bint\\s+main\\s*\\(\\s*(\\)|(void|int|const)\\b)");
-  private static final Pattern INCLUDE =
-      Pattern.compile("#\\h*include\\h*[\"<](?:[\\w./-]*/)?([\\w.-]+)[\">]");
 
   final PublicInterface exposed;
   private final LibraryProgram program;
@@ -150,12 +149,13 @@ final class CLibrary extends OpenLibrary {
 
   /** A manual may name the functions of a program, but only a caller includes its files. */
   private boolean isIncludedBy(List<String> callers) {
-    List<Path> included =
+    Set<String> names =
         Stream.concat(exposed.headers().stream(), own.stream().map(it -> it.source().file()))
-            .toList();
+            .map(it -> String.valueOf(it.getFileName()))
+            .collect(Collectors.toSet());
     return callers.stream()
-        .flatMap(it -> INCLUDE.matcher(it).results())
-        .anyMatch(name -> included.stream().anyMatch(it -> it.endsWith(name.group(1))));
+        .flatMap(it -> Include.namesIn(it).stream())
+        .anyMatch(it -> names.contains(it.substring(it.lastIndexOf('/') + 1)));
   }
 
   private static boolean hasUsualMain(LibraryFile file) {
