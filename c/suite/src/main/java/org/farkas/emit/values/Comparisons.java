@@ -509,7 +509,12 @@ public final class Comparisons implements ValueChecks {
       String start =
           OwnNames.mark("expect_array(%s, %s, ")
               .formatted(actual.text(), Declarators.spell(type).orElseThrow());
-      out.line(start + elements.layOut(out.indent() + start.length(), out.indent()) + ");");
+      // The macro makes a compound literal, which needs braces even around a string.
+      Initialiser list =
+          elements instanceof Initialiser.Characters
+              ? new Initialiser.Braces(List.of(new Initialiser.Item("", elements)))
+              : elements;
+      out.line(start + list.layOut(out.indent() + start.length(), out.indent()) + ");");
       return;
     }
     out.open("{");
