@@ -94,7 +94,7 @@ public record ApiParameter(
     return passes(Passing.STRING) || passes(Passing.ELEMENTS) || isEmbeddedArray();
   }
 
-  boolean isEmbeddedArray() {
+  public boolean isEmbeddedArray() {
     return member.filter(StructMember::isArray).isPresent();
   }
 

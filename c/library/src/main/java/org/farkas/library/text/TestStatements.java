@@ -181,12 +181,16 @@ public final class TestStatements {
 
   private List<String> members(ApiOperation structure, List<String> arguments) {
     return IntStream.range(0, arguments.size())
-        .filter(
-            i ->
-                !arguments.get(i).matches("0|0\\.0|NULL|\"\"|\\{0}")
-                    && api.headers().constants().getOrDefault(arguments.get(i), 1L) != 0)
+        .filter(i -> !isZero(structure.part(i), arguments.get(i)))
         .mapToObj(i -> ".%s = %s".formatted(structure.part(i).name(), arguments.get(i)))
         .toList();
+  }
+
+  /** An empty string fills an array with zeros, but a pointer to it is not NULL. */
+  private boolean isZero(ApiParameter member, String value) {
+    return value.matches("0|0\\.0|NULL|\\{0}")
+        || (value.equals("\"\"") && member.isEmbeddedArray())
+        || api.headers().constants().getOrDefault(value, 1L) == 0;
   }
 
   private boolean isOnlyAnElement(String name) {
@@ -195,9 +199,14 @@ public final class TestStatements {
             .filter(it -> it.arguments().containsValue(new ScenarioValue.Made(name, false)))
             .toList();
     return users.size() == 1
-        && api.operation(users.getFirst()).orElseThrow().purpose() == Purpose.ARRAY
+        && holdsStructures(api.operation(users.getFirst()).orElseThrow())
         && test.checks().stream()
             .noneMatch(it -> it.variable().equals(name) || it.value().equals(name));
+  }
+
+  /** An array of pointers needs a variable for each structure. */
+  private static boolean holdsStructures(ApiOperation operation) {
+    return operation.purpose() == Purpose.ARRAY && operation.part(0).isByValue();
   }
 
   private void declareArray(String name, CType element, List<String> arguments) {

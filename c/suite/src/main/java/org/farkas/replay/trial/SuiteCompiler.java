@@ -82,7 +82,7 @@ public record SuiteCompiler(
   List<String> command() {
     SuiteBuild.Part tests = build.parts().getFirst();
     List<String> command = command(List.of("-Wall", "-Wextra"), tests);
-    if (tests.cpp() && command.getFirst().equals(container.orElseThrow().clang().toString())) {
+    if (container.map(it -> it.clang().toString()).equals(Optional.of(command.getFirst()))) {
       command.add("-ferror-limit=0");
     }
     command.addAll(List.of("-x", tests.cpp() ? "c++" : "c"));
