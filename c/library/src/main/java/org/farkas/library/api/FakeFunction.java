@@ -176,10 +176,10 @@ public record FakeFunction(
     return IntStream.range(0, type.parameters().size()).filter(this::isBuffer).max().orElse(-1);
   }
 
-  /** The numbers other than the size: an address, or a block and an offset. */
+  /** The numbers other than the sizes of buffers: an address, or a block and an offset. */
   public List<Integer> addresses() {
     return positions(it -> it instanceof CType.Int && !it.isBool()).stream()
-        .filter(it -> it != buffer() + 1)
+        .filter(it -> it != buffer() + 1 && (it < 2 || !isBuffer(it - 1)))
         .toList();
   }
 
