@@ -96,6 +96,11 @@ static enum cause cause_of_fault(const struct scenario *scenario) {
   }
 }
 
+/* A small change of such a run, such as a smaller size in its input, may make it usable. */
+static int is_near_usable(enum cause cause) {
+  return cause == LOST_BY_PASSED_FAULT || cause == LOST_BY_MEMORY || cause == LOST_BY_TOO_LONG;
+}
+
 int note_failed_run(struct scenario *scenario) {
   if (run.step >= scenario->count) {
     return 0;
@@ -134,7 +139,7 @@ int note_failed_run(struct scenario *scenario) {
     keep_example(&losses.all[number - 1], scenario);
     scenario->count = count;
   }
-  return loss.cause == LOST_BY_PASSED_FAULT ? fresh : 0;
+  return is_near_usable(loss.cause) ? fresh : 0;
 }
 
 void note_refused_entry(struct scenario *scenario, enum cause cause) {

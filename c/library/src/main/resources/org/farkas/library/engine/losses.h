@@ -32,7 +32,10 @@ extern struct losses losses;
 
 void prepare_losses(void);
 
-/* Counts the last run, which has ended in a fault. Returns how many slots are new for its cause. */
+/*
+ * Counts the last run, which has ended in a fault. If the search should go on from it, returns how
+ * many slots are new for its cause.
+ */
 int note_failed_run(struct scenario *scenario);
 
 /* Counts a scenario that runs but cannot be kept. It would have given the corpus its needed goals.

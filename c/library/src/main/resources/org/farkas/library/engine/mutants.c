@@ -77,6 +77,12 @@ static long strengthen_millis(void) {
   return MIN(settings.strengthen_millis, MAX(left, settings.strengthen_millis / 8));
 }
 
+/* One slow scenario may reach thousands of mutants, so the clock is read between them too. */
+static int is_out_of_time(void) {
+  return worker.unshared_work > WORK_PER_PICK
+         && now_millis() - strengthen_start > strengthen_millis();
+}
+
 static int run_mutant(const struct scenario *scenario, int number) {
   static struct scenario same;
   copy(&same, scenario);
@@ -154,7 +160,7 @@ static void challenge(const struct scenario *scenario, struct entry *entry) {
   if (!reach_mutants(scenario, 1)) {
     return;
   }
-  for (int i = 0; i < switches.reached_count; i++) {
+  for (int i = 0; i < switches.reached_count && !is_out_of_time(); i++) {
     struct mutant *each = &switches.mutants[switches.reached[i]];
     if (each->is_killed || !is_worth_a_try(switches.reached[i])) {
       continue;
@@ -233,7 +239,8 @@ static void try_killer(struct scenario *scenario) {
     return;
   }
   victim_count = 0;
-  for (int i = 0; i < switches.reached_count && victim_count < MAX_VICTIMS; i++) {
+  for (int i = 0; i < switches.reached_count && victim_count < MAX_VICTIMS && !is_out_of_time();
+       i++) {
     struct mutant *each = &switches.mutants[switches.reached[i]];
     /* An injected failure is worth only what no plain test reaches. */
     if (each->is_killed

@@ -190,6 +190,14 @@ static text new_character(byte *room) {
   return one_in(4) ? (text){(byte *)chosen, strlen(chosen)} : (text){room, 1};
 }
 
+/* Binary formats hold sizes and counts, and only small ones are usable. */
+static void put_small_number(struct argument *argument, int at) {
+  int size = MIN(2 << below(2), argument->size - at);
+  byte number[4] = {0};
+  number[one_in(2) ? 0 : size - 1] = new_integer(8);
+  splice(argument, at, size, number, size);
+}
+
 void change_data(struct argument *argument, const struct parameter *parameter, text other) {
   const struct type *type = &library.types[parameter->type];
   int width = type->size;
@@ -237,6 +245,13 @@ void change_data(struct argument *argument, const struct parameter *parameter, t
       for (int i = one_in(6) ? below(70) : below(8), size = MIN(few, count - at) * width; i >= 0;
            i--) {
         splice(argument, at * width, 0, argument->bytes + at * width, size);
+      }
+      break;
+    case 12:
+      if (at < count && width == 1 && (!type->is_text || argument->mode == IN_FILE) && one_in(2)) {
+        put_small_number(argument, at);
+      } else {
+        splice_text(argument, type, at, below(2), new_character(&character));
       }
       break;
     case 11:
