@@ -79,7 +79,7 @@ final class EngineInput {
         surroundings.samples().stream().map(it -> EngineProtocol.hexadecimal(it.bytes())).toList(),
         Stream.concat(
                 Stream.of(PassableFault.values())
-                    .filter(PassableFault::isDefinedByC2y)
+                    .filter(PassableFault::isAlwaysTolerated)
                     .map(it -> new FaultSite(it, "", 0)),
                 surroundings.tolerated().stream())
             .map(

@@ -33,7 +33,7 @@ public record FaultSite(PassableFault fault, String file, int line) {
           "bad-option",
           "a tolerated fault must be KIND, KIND:FILE or KIND:FILE:LINE, not '" + text + "'",
           Stream.of(PassableFault.values())
-              .filter(it -> !it.isDefinedByC2y())
+              .filter(it -> !it.isAlwaysTolerated())
               .map(PassableFault::word)
               .collect(Collectors.joining(", ", "the kinds are ", "")));
     }
@@ -50,7 +50,7 @@ public record FaultSite(PassableFault fault, String file, int line) {
 
   /** Whether the user or C2y tolerates it. Its file is named from the root. */
   public boolean isTolerated(List<FaultSite> tolerated) {
-    return fault.isDefinedByC2y()
+    return fault.isAlwaysTolerated()
         || tolerated.stream()
             .anyMatch(
                 it ->

@@ -71,7 +71,7 @@ public record LibraryObject(
 
   /** A C library goes on after the {@linkplain PassableFault faults} that these checks find. */
   private static final String PASSABLE =
-      "alignment,signed-integer-overflow,shift,nonnull-attribute,pointer-overflow,"
+      "null,alignment,signed-integer-overflow,shift,nonnull-attribute,pointer-overflow,"
           + "float-cast-overflow,function,bool";
 
   /** The headers of the iterators of maps, lists, deques, hash tables and vectors. */
@@ -130,6 +130,12 @@ public record LibraryObject(
    * With this comparison, clang 20 lets a program add zero to NULL. Earlier versions report that.
    */
   private static final Pattern NULL_PLUS_ZERO = Pattern.compile(" = icmp eq i1 (?=.*!nosanitize)");
+
+  /** A check of a pointer that is NULL for all inputs. An access through it still crashes. */
+  private static final Pattern CONSTANT_NULL =
+      Pattern.compile("@__ubsan_handle_type_mismatch_v1(?=\\(ptr @\\d+, i64 0\\))");
+
+  private static final String CONSTANT_NULL_HANDLER = "@__ubsan_handle_constant_null";
 
   /** The decisions of a file. Its slots follow those of the files before it. */
   public record Marked(MeasuredSource.Model model, HitMarks marks, int firstSlot) {
@@ -237,11 +243,14 @@ public record LibraryObject(
                 "-Xclang",
                 "-disable-llvm-passes"),
             code));
-    Files.writeString(
-        code,
+    String checked =
         NULL_PLUS_ZERO
             .matcher(Files.readString(code, StandardCharsets.ISO_8859_1))
-            .replaceAll(" = and i1 "),
+            .replaceAll(" = and i1 ");
+    Files.writeString(
+        code,
+        CONSTANT_NULL.matcher(checked).replaceAll(CONSTANT_NULL_HANDLER)
+            + "declare void %s(ptr, i64)\n".formatted(CONSTANT_NULL_HANDLER),
         StandardCharsets.ISO_8859_1);
     return compile(code, all, List.of(), scratch.resolve(CHECKED));
   }

@@ -17,7 +17,9 @@ public enum PassableFault {
   INVALID_BOOL(UndefinedKind.TRUTH_VALUE),
   /** A function such as {@code memcpy} gets NULL for no bytes. */
   NULL_FOR_NO_BYTES(UndefinedKind.PROMISED_NOT_NULL),
-  NULL_PLUS_ZERO(UndefinedKind.POINTER_ARITHMETIC);
+  NULL_PLUS_ZERO(UndefinedKind.POINTER_ARITHMETIC),
+  /** A project's own {@code offsetof} takes the address of a member at a constant NULL. */
+  OFFSET_OF_NULL(UndefinedKind.POINTER_ARITHMETIC);
 
   private final UndefinedKind kind;
 
@@ -39,8 +41,13 @@ public enum PassableFault {
     return this != SIGNED_OVERFLOW && this != NULL_FOR_NO_BYTES;
   }
 
-  /** Whether C2y defines it, so that it is tolerated by default. */
-  public boolean isDefinedByC2y() {
-    return this == NULL_FOR_NO_BYTES || this == NULL_PLUS_ZERO;
+  /** Whether all compilers give it the expected meaning, so that it is no finding. */
+  public boolean isHarmless() {
+    return this == NULL_PLUS_ZERO || this == OFFSET_OF_NULL;
+  }
+
+  /** Whether it is harmless or C2y defines it. */
+  public boolean isAlwaysTolerated() {
+    return this == NULL_FOR_NO_BYTES || isHarmless();
   }
 }

@@ -60,7 +60,14 @@ HANDLER(shift_out_of_bounds, PASSED_SHIFT)
 HANDLER(float_cast_overflow, PASSED_FLOAT_CONVERSION)
 HANDLER(function_type_mismatch, PASSED_FUNCTION_TYPE)
 HANDLER(load_invalid_value, PASSED_INVALID_BOOL)
-HANDLER(type_mismatch_v1, PASSED_MISALIGNED)
+HANDLER(constant_null, PASSED_OFFSET_OF_NULL) /* LibraryObject.java adds the calls of this one. */
+
+EXPORTED void __ubsan_handle_type_mismatch_v1(const struct location *where, const void *pointer) {
+  if (!pointer) {
+    fail(NULL_POINTER, 0);
+  }
+  pass(PASSED_MISALIGNED, where, __builtin_return_address(0), 0);
+}
 
 /* The processor cannot go on after such a division. */
 EXPORTED void __ubsan_handle_divrem_overflow(void) {

@@ -19,7 +19,8 @@
   X(FUNCTION_TYPE) \
   X(INVALID_BOOL) \
   X(NULL_FOR_NO_BYTES) \
-  X(NULL_PLUS_ZERO)
+  X(NULL_PLUS_ZERO) \
+  X(OFFSET_OF_NULL)
 // clang-format on
 
 #define AS_PASSABLE(name) PASSED_##name,

@@ -44,8 +44,8 @@ void report_tolerated_faults(const struct scenario *scenario) {
   static struct scenario same;
   struct passed all = passed;
   for (int i = 0; i < all.count; i++) {
-    /* Current sanitizers accept this too. */
-    if (all.all[i].kind == PASSED_NULL_PLUS_ZERO) {
+    /* All compilers give these the expected meaning. */
+    if (all.all[i].kind == PASSED_NULL_PLUS_ZERO || all.all[i].kind == PASSED_OFFSET_OF_NULL) {
       continue;
     }
     copy(&same, scenario);

@@ -107,7 +107,7 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
                       .filter(
                           it ->
                               it.passed()
-                                  .filter(each -> each.site().fault().isDefinedByC2y())
+                                  .filter(each -> each.site().fault().isAlwaysTolerated())
                                   .isEmpty())
                       .findFirst()
                       .orElse(null);

@@ -151,7 +151,7 @@ record LibraryFaults(OpenLibrary library) {
     Optional<PassableFault> passed = run.passed().map(it -> it.site().fault());
     return run.frames().stream()
         // Current sanitizers accept this too.
-        .filter(_ -> !passed.equals(Optional.of(PassableFault.NULL_PLUS_ZERO)))
+        .filter(_ -> passed.filter(PassableFault::isHarmless).isEmpty())
         .filter(it -> Path.of(it.file()).startsWith(library.context.root()))
         .findFirst()
         .filter(
