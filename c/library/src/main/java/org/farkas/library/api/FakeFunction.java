@@ -106,6 +106,11 @@ public record FakeFunction(
         .filter(_ -> writes || name.equals("farkas_system_read"));
   }
 
+  /** Whether a parameter is a descriptor of the system. Its number varies between runs. */
+  public boolean isDescriptor(int position) {
+    return position == 0 && ofDescriptors(name).isPresent();
+  }
+
   FakeFunction as(String suffix, Kind other, Answer result) {
     return new FakeFunction(name + suffix, label, type, other, result, isStub);
   }

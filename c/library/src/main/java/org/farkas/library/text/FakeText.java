@@ -183,11 +183,8 @@ record FakeText(FakeFunction fake, LibraryApi api, boolean forSearch) {
     List<String> lines = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     for (int i = 0; i < fake.type().parameters().size(); i++) {
-      String start =
-          "(\"%s\", %s"
-              .formatted(
-                  lines.isEmpty() ? fake.label().replace("farkas_system_", "") + "(" : ", ",
-                  name(i));
+      String prefix = lines.isEmpty() ? fake.label().replace("farkas_system_", "") + "(" : ", ";
+      String start = "(\"%s\", %s".formatted(prefix, name(i));
       CType type = fake.type().parameters().get(i);
       String shows = name(i);
       if (fake.isBuffer(i)) {
@@ -197,6 +194,8 @@ record FakeText(FakeFunction fake, LibraryApi api, boolean forSearch) {
         shows += " && *" + shows;
       } else if (type instanceof CType.Pointer it && !(it.pointee() instanceof CType.Function)) {
         lines.add("farkas_log_pointer" + start + ");");
+      } else if (fake.isDescriptor(i)) {
+        lines.add("farkas_log_text(\"%s_\");".formatted(prefix));
       } else if (type.isInteger() && !fake.isBuffer(i - 1)) {
         lines.add("farkas_log_number" + start + ");");
       }
