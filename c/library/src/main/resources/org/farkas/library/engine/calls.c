@@ -54,13 +54,36 @@ static int can_be_new(const struct parameter *parameter) {
          && !parameter->constant && !parameter->by_value;
 }
 
+static int has_part_of_type(const struct operation *operation, int type) {
+  int has_one = is_a(operation->parameters[RESULT].type, type);
+  for (int k = 0; k < operation->count; k++) {
+    has_one |= is_a(operation->parameters[k].type, type);
+  }
+  return has_one;
+}
+
+/* Lists the operations that have a parameter or result of a type. The list ends with NULL. */
+static struct operation **operations_with(int type) {
+  static struct operation ***lists;
+  lists = lists ?: share(library.type_count * sizeof *lists);
+  if (!lists[type]) {
+    lists[type] = share((library.operation_count + 1) * sizeof **lists);
+    for (int i = 0, count = 0; i < library.operation_count; i++) {
+      if (has_part_of_type(&library.operations[i], type)) {
+        lists[type][count++] = &library.operations[i];
+      }
+    }
+  }
+  return lists[type];
+}
+
 int add_producer(struct scenario *scenario, int at, struct step *user, int k, int depth) {
   struct parameter *needed = parameter_of(user, k);
   struct step model = {.times = 1};
   int weights = 0;
   int part = 0;
-  for (struct operation *each = library.operations;
-       each < library.operations + library.operation_count; each++) {
+  for (struct operation **next = operations_with(needed->type); *next; next++) {
+    struct operation *each = *next;
     int needs_one = 0;
     for (int n = 0; n <= each->count; n++) {
       struct parameter *made = &each->parameters[n == each->count ? RESULT : n];
