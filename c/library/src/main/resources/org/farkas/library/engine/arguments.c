@@ -127,7 +127,8 @@ static FILE *make_stream(struct step *step, int k) {
   call.passed[k] = add_object(step, k, data, size, 1);
   FILE *stream = fmemopen(data, size, writes ? "w" : "r");
   call.passed[k]->stream = stream;
-  setbuf(stream, 0);
+  /* Without a buffer, the C library would fetch a long sample byte by byte. */
+  setbuf(stream, argument->sample ? (char *)allocate(BUFSIZ, MALLOC_ALIGNMENT, 1) : 0);
   return stream;
 }
 

@@ -15,6 +15,7 @@ enum {
   WINDOW_BYTES = 16, /* One change stays within so many bytes. */
   HEADER_BYTES = 1024, /* Most formats describe their contents within so many bytes. */
   NEAR_BYTES = 64,
+  RUNS_PER_ENTRY = 30, /* Shrinking and checking a new entry take about so many runs. */
 };
 
 /* Long samples get at least and at most this share of the work. */
@@ -24,14 +25,17 @@ enum {
 /* Work and gains count for about so much further work. */
 #define MEMORY_WORK 1e8
 
-/* Each kind of scenario counts as having this gain beside its real ones. */
+/* Each kind of scenario counts as having this gain for this work, beside its real ones. */
 #define PRIOR_GAINS 0.5
+#define PRIOR_WORK 1e7
 
 /* This is what the worker has lately done without long samples, and with them. */
 static struct {
   double work;
   double gains;
 } recent[2];
+
+static double all_work;
 
 text contents_of(const struct argument *argument) {
   static byte edited[MAX_SAMPLE_BYTES + MAX_EDITS * MAX_ADDED];
@@ -148,31 +152,39 @@ void grant_work_for(const struct argument *argument) {
   }
 }
 
-int has_long_sample(const struct scenario *scenario) {
+/* The search also has the paragraphs of a text as short samples, which run much faster. */
+static int is_long(text sample) {
+  return sample.size > LONG_SAMPLE_BYTES
+         || !memchr(sample.bytes, 0, MIN(sample.size, HEADER_BYTES));
+}
+
+long long_sample_bytes(const struct scenario *scenario) {
+  long bytes = 0;
   for (int i = 0; i < scenario->count && seeds.file_count; i++) {
     FOR_PARAMETERS(&scenario->steps[i]) {
       int number = scenario->steps[i].arguments[k].sample;
-      if (number && seeds.files[number - 1].size > LONG_SAMPLE_BYTES) {
-        return 1;
-      }
+      bytes += number && is_long(seeds.files[number - 1]) ? seeds.files[number - 1].size : 0;
     }
   }
-  return 0;
+  return bytes;
 }
 
-void note_sample_work(int is_long, long work, int has_paid) {
+void note_sample_work(int has_long, long work, int has_paid) {
   double kept = MEMORY_WORK / (MEMORY_WORK + work);
   for (int i = 0; i < COUNT(recent); i++) {
     recent[i].work *= kept;
     recent[i].gains *= kept;
   }
-  recent[is_long].work += work;
-  recent[is_long].gains += has_paid;
+  recent[has_long].work += work;
+  recent[has_long].gains += has_paid;
+  all_work += work;
 }
 
-int is_time_for_long_samples(void) {
-  double without = (recent[0].gains + PRIOR_GAINS) / (recent[0].work + 1);
-  double with = (recent[1].gains + PRIOR_GAINS) / (recent[1].work + 1);
+int is_time_for_long_samples(long bytes) {
+  double without = (recent[0].gains + PRIOR_GAINS) / (recent[0].work + PRIOR_WORK);
+  double with = (recent[1].gains + PRIOR_GAINS) / (recent[1].work + PRIOR_WORK);
   double share = MIN(MAX(with / (with + without), LEAST_SHARE), MOST_SHARE);
-  return recent[1].work <= share * (recent[0].work + recent[1].work);
+  double for_entry = (double)RUNS_PER_ENTRY * WORK_PER_SAMPLE_BYTE * bytes;
+  return recent[1].work <= share * (recent[0].work + recent[1].work)
+         && for_entry <= share * (all_work + for_entry);
 }

@@ -37,17 +37,20 @@ void change_sample(struct argument *argument, const struct parameter *parameter,
 /* Lets the current run do more work, because it has so much data. */
 void grant_work_for(const struct argument *argument);
 
-/* Tells whether some argument is a long sample. */
-int has_long_sample(const struct scenario *scenario);
+/* Returns the size of all long samples among the arguments. */
+long long_sample_bytes(const struct scenario *scenario);
 
 /*
  * Notes the work for a scenario with or without such a sample, and whether it has paid. One run
  * with it can take as long as a thousand others.
  */
-void note_sample_work(int is_long, long work, int has_paid);
+void note_sample_work(int has_long, long work, int has_paid);
 
-/* Tells whether long samples have lately had less work than their yield earns them. */
-int is_time_for_long_samples(void);
+/*
+ * Tells whether long samples have lately had less work than their yield earns them, and whether
+ * that share of the search so far pays for one entry with so many bytes.
+ */
+int is_time_for_long_samples(long bytes);
 
 static inline int edit_count(const struct argument *argument) {
   return argument->size / sizeof(struct edit);

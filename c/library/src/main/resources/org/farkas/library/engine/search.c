@@ -66,8 +66,9 @@ static enum mutation choose_mutation(void) {
  * if it only makes an entry simpler. Returns the number of new goals.
  */
 static int try_scenario(struct scenario *scenario) {
-  int is_long = has_long_sample(scenario);
-  if (is_long && !is_time_for_long_samples()) {
+  long bytes = long_sample_bytes(scenario);
+  int is_long = bytes > 0;
+  if (is_long && !is_time_for_long_samples(bytes)) {
     worker.unshared_work += WORK_PER_SKIP;
     return 0;
   }
@@ -83,13 +84,14 @@ static void change_entry(struct entry *entry) {
   static struct scenario parent;
   static struct scenario child;
   unpack(&parent, entry);
-  if (has_long_sample(&parent) && !is_time_for_long_samples()) {
+  long bytes = long_sample_bytes(&parent);
+  if (bytes > 0 && !is_time_for_long_samples(bytes)) {
     worker.unshared_work += WORK_PER_SKIP;
     entry->spent += WORK_PER_PICK;
     return;
   }
   trace_parent(&parent, entry);
-  note_sample_work(has_long_sample(&parent), worker.unshared_work, 0);
+  note_sample_work(bytes > 0, worker.unshared_work, 0);
   for (int runs = 0; worker.unshared_work < WORK_PER_PICK || runs < MIN_RUNS_PER_PICK; runs++) {
     enum mutation first = choose_mutation();
     long before = worker.unshared_work;
