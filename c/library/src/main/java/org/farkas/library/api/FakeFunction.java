@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record FakeFunction(
     String name, String label, CType.Function type, Kind kind, Answer answer, boolean isStub) {
+  private static final String SEND = "farkas_system_send";
 
   /** What it does. */
   public enum Kind {
@@ -93,7 +94,8 @@ public record FakeFunction(
 
   /** The stub for reading or writing a descriptor, if the name is that of one. */
   static Optional<FakeFunction> ofDescriptors(String name) {
-    boolean writes = name.equals("farkas_system_write");
+    // The record of a committed suite may name the second.
+    boolean writes = name.equals(SEND) || name.equals("farkas_system_write");
     CType size = new CType.Int("long", Long.SIZE, true, CType.Int.INT.kind(), Long.BYTES);
     CType.Function type =
         new CType.Function(
@@ -106,9 +108,9 @@ public record FakeFunction(
         .filter(_ -> writes || name.equals("farkas_system_read"));
   }
 
-  /** Whether a parameter is a descriptor of the system. Its number varies between runs. */
+  /** Whether a parameter is a real descriptor, whose number varies between runs. */
   public boolean isDescriptor(int position) {
-    return position == 0 && ofDescriptors(name).isPresent();
+    return position == 0 && name.equals(SEND);
   }
 
   FakeFunction as(String suffix, Kind other, Answer result) {

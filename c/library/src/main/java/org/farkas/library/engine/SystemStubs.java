@@ -22,7 +22,7 @@ public final class SystemStubs {
     add("socket", "socket accept accept4");
     add("zero", "connect bind listen shutdown setsockopt");
     add("read", "recv recvfrom");
-    add("write", "send sendto");
+    add("send", "send sendto");
     add("poll", "poll");
     add("ready", "select");
     add("error", "getaddrinfo getnameinfo gethostname");
