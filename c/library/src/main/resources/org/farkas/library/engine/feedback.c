@@ -5,6 +5,7 @@
 #include "faults.h"
 #include "language.h"
 #include "model.h"
+#include "program.h"
 #include "shadow.h"
 
 #include <sys/time.h>
@@ -76,7 +77,7 @@ EXPORTED void __farkas_step(unsigned slot) {
   }
   hit(slot);
   run.path = run.path * 31 + slot;
-  if (++run.work > feedback.work_limit) {
+  if (++run.work > feedback.work_limit && !extend_program()) {
     discard(LOST_BY_TOO_LONG, "");
   }
   if (trace.latest) {

@@ -17,12 +17,14 @@
 #include "switches.h"
 #include "system.h"
 
-enum { WORK_PER_PROGRAM = 400 };
+enum { WORK_PER_PROGRAM = 400, MAX_EXTENSIONS = 5 };
 
 static struct {
   int is_running;
   int has_run;
   int status;
+  int extensions;
+  int touched_count; /* The run had reached so many goals at its last extension. */
   jmp_buf end;
 } program;
 
@@ -79,6 +81,18 @@ int run_program(const struct step *step) {
   return program.status;
 }
 
+int extend_program(void) {
+  if (!program.is_running || farkas_mutating || program.extensions == MAX_EXTENSIONS
+      || run.touched_count == program.touched_count) {
+    return 0;
+  }
+  program.extensions++;
+  program.touched_count = run.touched_count;
+  feedback.work_limit += MAX_WORK;
+  run.granted_work += MAX_WORK;
+  return 1;
+}
+
 int is_in_program(void) {
   return program.is_running;
 }
@@ -104,4 +118,6 @@ _Noreturn void end_program(int status) {
 void reset_program(void) {
   program.is_running = 0;
   program.has_run = 0;
+  program.extensions = 0;
+  program.touched_count = 0;
 }

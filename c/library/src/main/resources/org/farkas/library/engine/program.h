@@ -23,4 +23,10 @@ _Noreturn void end_program(int status);
 
 void reset_program(void);
 
+/*
+ * A program may need much work before it reads its input. This raises the limit of its run if it
+ * has reached new goals since the last time, and returns whether it has done so.
+ */
+int extend_program(void);
+
 #endif
