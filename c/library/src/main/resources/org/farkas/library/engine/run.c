@@ -121,6 +121,12 @@ static int call_thunk(struct step *step, word *result) {
   return same;
 }
 
+/* Some destructors return NULL, so that a caller can clear its variable. */
+static int has_freed_its_object(const struct step *step) {
+  return operation_of(step)->count == 1 && call.passed[0] && *call.passed[0]->variable
+         && !is_alive(call.passed[0]);
+}
+
 static void run_step(struct step *step) {
   struct operation *operation = operation_of(step);
   struct parameter *returned = &operation->parameters[RESULT];
@@ -159,7 +165,8 @@ static void run_step(struct step *step) {
   }
   int failed = farkas_extra.thrown || (operation->purpose == PROGRAM && result.number != 0)
                || (returned->role == NUMBER ? returned->is_signed && result.number < 0
-                                            : returned->role == OBJECT && !result.pointer);
+                                            : returned->role == OBJECT && !result.pointer
+                                                  && !has_freed_its_object(step));
   if (layout.descends) {
     run_threads();
   }
