@@ -86,13 +86,8 @@ final class ApiBuilder {
           parameter("number", CType.Int.INT),
           parameter("result", CType.Int.INT).choosing(Domain.OPEN, results));
     }
-    if (fakes.values().stream().anyMatch(it -> it.kind() == FakeFunction.Kind.READ)) {
-      addStep(
-          "farkas_feed",
-          Purpose.FEED,
-          parameter("data", new CType.Pointer(CType.Int.CHAR, true, Long.BYTES)),
-          parameter("size", CType.Int.INT));
-    }
+    addFeed("farkas_feed", FakeFunction.Kind.READ);
+    addFeed("farkas_fill_device", FakeFunction.Kind.DEVICE);
     if (fakes.values().stream().anyMatch(it -> it.isStub() && !it.outputs().isEmpty())) {
       addStep("farkas_set_reading", Purpose.FEED, parameter("value", CType.Int.INT));
     }
@@ -144,6 +139,13 @@ final class ApiBuilder {
   private void addStep(String name, Purpose purpose, ApiParameter... parameters) {
     operations.add(
         new ApiOperation(name, purpose, paired(List.of(parameters), false), result(VOID)));
+  }
+
+  /** Adds the step that gives data to one kind of fakes, if the library has such a fake. */
+  private void addFeed(String name, FakeFunction.Kind kind) {
+    if (fakes.values().stream().anyMatch(it -> it.kind() == kind)) {
+      addStep(name, Purpose.FEED, parameter("data", TEXT), parameter("size", CType.Int.INT));
+    }
   }
 
   private static boolean isPassable(CType type) {
@@ -303,7 +305,7 @@ final class ApiBuilder {
         new ApiOperation(
             record.spelling(),
             type.isState() ? Purpose.ZEROED : Purpose.LITERAL,
-            type.isState() ? List.of() : membersOf(record, _ -> true),
+            membersOf(record, it -> !type.isState() || it.isCallback()),
             result(record)));
   }
 
@@ -337,9 +339,7 @@ final class ApiBuilder {
         it ->
             !type.isState()
                 || request.examples().assignedMembers.contains(it.simpleName())
-                || (!types.isReturned(record)
-                    && it.field().type() instanceof CType.Pointer pointer
-                    && pointer.pointee() instanceof CType.Function);
+                || (!types.isReturned(record) && it.isCallback());
     List<ApiParameter> members =
         membersOf(record, isPublic.and(it -> !it.isArray() && !it.field().constant()));
     ApiParameter object =

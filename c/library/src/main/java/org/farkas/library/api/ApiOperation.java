@@ -45,7 +45,7 @@ public record ApiOperation(
     CALL,
     /** A structure that callers fill, such as a configuration. */
     LITERAL,
-    /** A structure of zeros, for a type that no function initialises. */
+    /** A state of zeros and callbacks, which its constructor or no function initialises. */
     ZEROED,
     /** An array of structures or pointers. An element that is NULL is left out. */
     ARRAY,

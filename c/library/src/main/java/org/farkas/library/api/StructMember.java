@@ -52,6 +52,10 @@ public record StructMember(CType.Field field, int union, int alternative) {
     return field.type() instanceof CType.Array;
   }
 
+  boolean isCallback() {
+    return field.type() instanceof CType.Pointer it && it.pointee() instanceof CType.Function;
+  }
+
   public long widthBits() {
     return field.bitField() ? field.bitWidth() : Byte.SIZE * field.type().sizeBytes();
   }

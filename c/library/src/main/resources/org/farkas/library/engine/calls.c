@@ -11,7 +11,7 @@
 #include "values.h"
 
 enum {
-  WARM_UP_RUNS = 30000, /* A zeroed structure is used only if so many runs found no constructor. */
+  WARM_UP_RUNS = 30000, /* So many runs look for constructors before a zeroed structure is used. */
   CALL_TRIES = 200, /* The first half of these tries looks for a call that can use an object. */
   MIN_DOCUMENT_BYTES = 3, /* The shortest text with a name and a value has so many bytes. */
 };
@@ -22,10 +22,11 @@ enum { FIXTURE_WEIGHT = 200, PROVEN_WEIGHT = 16, UNPROVEN_WEIGHT = 4 };
 /* These bytes of an argument tell which object it takes. */
 enum { REFERENCE_BYTES = __builtin_offsetof(struct argument, size) };
 
-static int is_usable(const struct operation *operation) {
+/* A constructor may also expect that its caller has cleared the object and set its callbacks. */
+static int is_usable(const struct operation *operation, const struct parameter *to) {
   const struct type *made = &library.types[operation->parameters[RESULT].type];
-  return operation->purpose != ZEROED || operation->count > 0
-         || (made->written == 0 && shared->runs > WARM_UP_RUNS);
+  return operation->purpose != ZEROED
+         || ((made->written == 0 || to->initialises) && shared->runs > WARM_UP_RUNS);
 }
 
 int choose_object(const struct scenario *scenario, int at, struct step *step, int k) {
@@ -88,7 +89,7 @@ int add_producer(struct scenario *scenario, int at, struct step *user, int k, in
     for (int n = 0; n <= each->count; n++) {
       struct parameter *made = &each->parameters[n == each->count ? RESULT : n];
       if (!is_a(made->type, needed->type) || !takes_type(operation_of(user), needed, made)
-          || !is_usable(each) || each->purpose == ARRAY) {
+          || !is_usable(each, needed) || each->purpose == ARRAY) {
         continue;
       }
       if (n < each->count && made->role != VARIABLE && !made->initialises) {

@@ -14,6 +14,17 @@ static __attribute__((unused)) void *farkas_device_at(uint64_t block, uint64_t o
     return farkas_device_bytes + (end - size);
 }
 
+/* Repeats some data over the first 256 addresses, where a chip has its registers. */
+static __attribute__((unused)) void farkas_fill_device(const void *data, size_t size)
+{
+    unsigned char *registers = (unsigned char *)farkas_device_at(0, 0, 256);
+    size_t i;
+
+    for (i = 0; size > 0 && i < 256; i++) {
+        registers[i] = ((const unsigned char *)data)[i % size];
+    }
+}
+
 /* Of all that has been written; 0 if that is nothing. */
 unsigned long farkas_device_checksum(void)
 {
