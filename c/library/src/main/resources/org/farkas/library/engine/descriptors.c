@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -110,6 +111,12 @@ long real_descriptor(int number) {
   return number;
 }
 
+/* The size of a folder depends on the file system. */
+static int is_folder(long descriptor) {
+  struct stat status;
+  return SYSTEM_CALL(fstat, descriptor, (long)&status) == 0 && S_ISDIR(status.st_mode);
+}
+
 int use_descriptor(long number, int is_status, long *arguments, long *result) {
   int given = arguments[0];
   int is_stream = given >= 0 && given < STREAMS;
@@ -128,6 +135,9 @@ int use_descriptor(long number, int is_status, long *arguments, long *result) {
   /* The captured output has no positions. */
   if (number == SYS_lseek && given != STDIN_FILENO && arguments[0] == descriptors.empty_file) {
     discard(LOST_BY_STANDARD_STREAM, "");
+  }
+  if (number == SYS_lseek && arguments[2] == SEEK_END && is_folder(arguments[0])) {
+    discard(LOST_BY_MISUSE, "");
   }
   /* What is written through a copy would not be captured. */
   if (arguments[0] == descriptors.empty_file
