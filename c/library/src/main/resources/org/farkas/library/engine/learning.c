@@ -82,14 +82,18 @@ void count_modes(const struct step *step, int faults) {
 
 /* A pointer to one number or object points to an array if the call goes on after it. */
 static void learn_array(const struct step *step) {
-  FOR_PARAMETERS(step) {
-    struct parameter *each = parameter_of(step, k);
+  /* The number may also have come with an earlier call, or as the member of a structure. */
+  for (struct object *cell = pool.objects; cell < pool.objects + pool.count; cell++) {
+    struct parameter *each = (struct parameter *)cell->parameter;
     if (each->role == CELL && !each->by_value && each->partner < 0 && each->domain == OPEN
-        && run.address == call.values[k].pointer + library.types[each->type].size) {
+        && run.address == cell->pointer + library.types[each->type].size) {
       each->was_cell = 1;
       each->is_written = 1;
       each->role = DATA;
     }
+  }
+  FOR_PARAMETERS(step) {
+    struct parameter *each = parameter_of(step, k);
     int size = each->role == VARIABLE ? (int)sizeof(void *) : library.types[each->type].size;
     if ((each->role == OBJECT || each->role == VARIABLE) && call.passed[k]
         && !call.passed[k]->is_array
