@@ -88,9 +88,19 @@ final class LengthPairs {
                 || (array.role() == Role.OBJECT && isPlain.test(array.type())));
     return hasElements
         && count.role() == Role.NUMBER
-        && PLURAL.matcher(array.name()).matches()
-        && (COUNT.matcher(count.name()).matches()
-            || BufferLengths.belong(array.name(), count.name(), false));
+        && (isNumberOf(count, array)
+            || (PLURAL.matcher(array.name()).matches()
+                && (COUNT.matcher(count.name()).matches()
+                    || BufferLengths.belong(array.name(), count.name(), false))));
+  }
+
+  /** As in {@code nmatch} and {@code pmatch}, or {@code n_points} and {@code points}. */
+  private static boolean isNumberOf(ApiParameter count, ApiParameter array) {
+    return count.role() == Role.NUMBER
+        && count.name().matches("n_?\\w{3,}")
+        && array
+            .name()
+            .matches("(?i)(p_?)?" + Pattern.quote(count.name().replaceFirst("n_?", "")) + "s?");
   }
 
   /** A parser moves such a pointer through its input. */
@@ -164,7 +174,7 @@ final class LengthPairs {
             && buffer.partner() < 0
             && (buffer.mayBeNull() || (buffer.cpp().isEmpty() && !buffer.isEmbeddedArray()))
             && !isLength(buffer)
-            && isLength(number)
+            && (isLength(number) || isNumberOf(number, buffer))
             && belong.test(at, length)) {
           all.set(
               at,
