@@ -250,6 +250,7 @@ final class ApiBuilder {
       case VARIABLE ->
           type.isText()
               || parameter.partner() >= 0
+              || (type.type() instanceof CType.Void && LengthPairs.isPlural(parameter))
               || (parameter.declared() instanceof CType.Pointer it
                   && (it.pointeeConst() || it.elements() != 0));
       default -> false;

@@ -89,9 +89,13 @@ final class LengthPairs {
     return hasElements
         && count.role() == Role.NUMBER
         && (isNumberOf(count, array)
-            || (PLURAL.matcher(array.name()).matches()
+            || (isPlural(array)
                 && (COUNT.matcher(count.name()).matches()
                     || BufferLengths.belong(array.name(), count.name(), false))));
+  }
+
+  static boolean isPlural(ApiParameter parameter) {
+    return PLURAL.matcher(parameter.name()).matches();
   }
 
   /** As in {@code nmatch} and {@code pmatch}, or {@code n_points} and {@code points}. */

@@ -56,14 +56,16 @@ static int can_be_new(const struct parameter *parameter) {
 }
 
 static int has_part_of_type(const struct operation *operation, int type) {
-  int has_one = is_a(operation->parameters[RESULT].type, type);
+  int has_one = is_a(operation->parameters[RESULT].type, type)
+                || (type == VOID_TYPE && operation->parameters[RESULT].role == OBJECT);
   for (int k = 0; k < operation->count; k++) {
     has_one |= is_a(operation->parameters[k].type, type);
   }
   return has_one;
 }
 
-/* Lists the operations that have a parameter or result of a type. The list ends with NULL. */
+/* Lists the operations that have a parameter or result which may fit a type. The list ends with
+ * NULL. */
 static struct operation **operations_with(int type) {
   static struct operation ***lists;
   lists = lists ?: share(library.type_count * sizeof *lists);
@@ -88,8 +90,10 @@ int add_producer(struct scenario *scenario, int at, struct step *user, int k, in
     int needs_one = 0;
     for (int n = 0; n <= each->count; n++) {
       struct parameter *made = &each->parameters[n == each->count ? RESULT : n];
-      if (!is_a(made->type, needed->type) || !takes_type(operation_of(user), needed, made)
-          || !is_usable(each, needed) || each->purpose == ARRAY) {
+      int is_entry = n == each->count && is_table_entry(operation_of(user), needed, made);
+      if (!(is_entry || is_a(made->type, needed->type))
+          || !takes_type(operation_of(user), needed, made) || !is_usable(each, needed)
+          || each->purpose == ARRAY) {
         continue;
       }
       if (n < each->count && made->role != VARIABLE && !made->initialises) {

@@ -67,6 +67,10 @@ int is_ordinary_fault(const struct scenario *scenario) {
         && (step < last || step->times > 1)) {
       return 0;
     }
+    /* An untyped array may hold an object of the wrong type. */
+    if (purpose == ARRAY && first->role == ANY) {
+      return 0;
+    }
     if (purpose == ZEROED || purpose == ASSIGN || purpose == FREE || operation_of(step)->is_variadic
         || (injects_failure(step) && step + 1 != last)) {
       return 0;

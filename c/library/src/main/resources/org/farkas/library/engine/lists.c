@@ -78,7 +78,7 @@ static int fill_element(struct scenario *scenario, int at, struct step *step, in
   struct argument *argument = &step->arguments[k];
   int is_program = operation_of(step)->purpose == PROGRAM;
   *argument = (struct argument){.mode = VALUE};
-  if (parameter->role == OBJECT) {
+  if (parameter->role == OBJECT || (parameter->role == ANY && !one_in(4))) {
     at = add_producer(scenario, at, step, k, depth);
     if (argument->mode != MADE && !choose_object(scenario, at, step, k)) {
       argument->mode = NULL_VALUE;

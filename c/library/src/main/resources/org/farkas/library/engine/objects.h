@@ -75,6 +75,13 @@ static inline struct object *find_object(int id, int part) {
   return 0;
 }
 
+/* An array of untyped pointers may hold any objects that the library has made. */
+static inline int is_table_entry(const struct operation *operation, const struct parameter *to,
+                                 const struct parameter *from) {
+  return operation->purpose == ARRAY && to->role == ANY && from->role == OBJECT && !from->by_value
+         && from->type > VOID_TYPE && !library.types[from->type].is_list;
+}
+
 /*
  * Tells whether a parameter can take what another one makes. Only a buffer of the test changes its
  * type.
@@ -103,7 +110,7 @@ static inline int takes_type(const struct operation *operation, const struct par
       return to->type == from->type && !is_buffer && !from->by_value && !from->is_reference
              && to->constant == from->constant;
     case ANY:
-      return from->type == VOID_TYPE
+      return from->type == VOID_TYPE || is_table_entry(operation, to, from)
              || (operation->count == 1 && !is_buffer && from->type < VOID_TYPE);
     case DATA:
       if (is_buffer) {
