@@ -222,6 +222,15 @@ static int drop_repetitions(struct scenario *scenario) {
   return had_one;
 }
 
+/* A variable argument may have received a block that its caller should free. */
+static int may_leak_by_misuse(const struct scenario *scenario) {
+  int doubts = run.oddities + run.reuses;
+  for (int i = 0; i < scenario->count; i++) {
+    doubts += operation_of(&scenario->steps[i])->is_variadic;
+  }
+  return doubts > 0;
+}
+
 int consider(struct scenario *scenario) {
   if (settings.compares) {
     compare_versions(scenario);
@@ -281,7 +290,7 @@ int consider(struct scenario *scenario) {
       return consider(scenario);
     }
     execute(scenario, QUICK);
-    note_refused_entry(scenario, run.oddities + run.reuses ? LOST_BY_MISUSE : LOST_BY_LEAK);
+    note_refused_entry(scenario, may_leak_by_misuse(scenario) ? LOST_BY_MISUSE : LOST_BY_LEAK);
     return 0;
   }
   if (!is_stable(scenario)) {
