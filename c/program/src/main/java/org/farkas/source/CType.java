@@ -43,6 +43,13 @@ public sealed interface CType {
     return this instanceof Int integer && integer.kind() == IntKind.CHAR;
   }
 
+  /** Whether a parameter of this type is a {@code va_list}. */
+  default boolean isArgumentList() {
+    return this instanceof Pointer it
+        && it.pointee() instanceof Opaque to
+        && to.why().equals(Opaque.ARGUMENT_LIST);
+  }
+
   /** Whether it is an integer type of one byte other than {@code _Bool}. */
   default boolean isByte() {
     return this instanceof Int && sizeBytes() == 1 && !isBool();

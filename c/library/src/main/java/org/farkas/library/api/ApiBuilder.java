@@ -151,21 +151,15 @@ final class ApiBuilder {
   private static boolean isPassable(CType type) {
     return switch (type) {
       case CType.Record it -> PoolTypes.isDeclarable(it);
-      case CType.Pointer it -> !isArgumentList(it);
+      case CType.Pointer it -> !it.isArgumentList();
       default -> PoolTypes.isPlainNumber(type);
     };
-  }
-
-  private static boolean isArgumentList(CType type) {
-    return type instanceof CType.Pointer it
-        && it.pointee() instanceof CType.Opaque to
-        && to.why().equals(CType.Opaque.ARGUMENT_LIST);
   }
 
   /** The parameters before the variable arguments, which may come as a {@code va_list}. */
   private static List<CType> fixedParameters(CType.Function type) {
     List<CType> all = type.parameters();
-    return all.size() > 1 && isArgumentList(all.getLast()) && !type.variadic()
+    return all.size() > 1 && all.getLast().isArgumentList() && !type.variadic()
         ? all.subList(0, all.size() - 1)
         : all;
   }

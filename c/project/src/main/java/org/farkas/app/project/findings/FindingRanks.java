@@ -22,6 +22,7 @@ import org.farkas.report.InputValue;
 import org.farkas.report.ModuleReport.Rank;
 import org.farkas.search.Finding;
 import org.farkas.search.confirm.Faults;
+import org.farkas.source.CType;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.entries.Constructor;
@@ -131,11 +132,19 @@ public final class FindingRanks {
             .anyMatch(it -> !isPublic(it.function()))) {
       return Rank.INTERNAL;
     }
-    if (AssumedState.isNeededBy(finding, ordinary, machine)
-        && !AssumedState.overrunsAtStart(finding, engine.source(), machine)) {
+    if (readsInventedList(finding, unit)
+        || (AssumedState.isNeededBy(finding, ordinary, machine)
+            && !AssumedState.overrunsAtStart(finding, engine.source(), machine))) {
       return Rank.STATE;
     }
     return usesDependentHandle(finding) || givesOnePointerTwice(finding) ? Rank.ORDER : Rank.FAULT;
+  }
+
+  /** A direct test passes a {@code va_list} of zeros, which holds no arguments. */
+  private static boolean readsInventedList(Finding finding, FunctionInfo unit) {
+    return unit.type().parameters().stream().anyMatch(CType::isArgumentList)
+        && Stream.of(UndefinedKind.NULL_DEREFERENCE, UndefinedKind.VARIABLE_ARGUMENT)
+            .anyMatch(each -> each.label().equals(finding.kind()));
   }
 
   private boolean isPublic(FunctionInfo function) {
