@@ -48,7 +48,7 @@ public record FaultSite(PassableFault fault, String file, int line) {
     return new FaultSite(fault, root.relativize(root.resolve(file).normalize()).toString(), line);
   }
 
-  /** Whether the user or C2y tolerates it. Its file is named from the root. */
+  /** Whether it is tolerated, by the user or always. Its file is named from the root. */
   public boolean isTolerated(List<FaultSite> tolerated) {
     return fault.isAlwaysTolerated()
         || tolerated.stream()
