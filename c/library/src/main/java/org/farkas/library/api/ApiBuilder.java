@@ -111,6 +111,7 @@ final class ApiBuilder {
               switch (call.kind()) {
                 case FUNCTION, HELPER, SET_UP -> Purpose.CALL;
                 case FIXTURE -> Purpose.FIXTURE;
+                case VIEW -> Purpose.VIEW;
                 case RELEASE -> Purpose.FREE;
               },
               withChoices(

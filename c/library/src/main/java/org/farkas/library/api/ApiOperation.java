@@ -56,6 +56,8 @@ public record ApiOperation(
     FIXTURE,
     FREE,
     FEED,
+    /** Only a view calls it, after it has checked that the call is valid. */
+    VIEW,
     FAIL_ALLOCATION,
     FAIL_CALLBACK
   }

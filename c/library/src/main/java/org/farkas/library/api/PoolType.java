@@ -15,9 +15,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record PoolType(
-    CType type, boolean isState, List<CType.Field> fields, Optional<CppInterface.Type> cpp) {
-  PoolType(CType type, boolean isState, List<CType.Field> fields) {
-    this(type, isState, fields, Optional.empty());
+    CType type, boolean isState, boolean hasGetter, List<CType.Field> fields, Optional<CppInterface.Type> cpp) {
+  PoolType(CType type, boolean isState, boolean hasGetter, List<CType.Field> fields) {
+    this(type, isState, hasGetter, fields, Optional.empty());
   }
 
   /** Whether tests check its contents as a text. */

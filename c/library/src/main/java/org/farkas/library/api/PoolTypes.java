@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Numbers the types of an interface, and tells the structures that callers fill from state. */
 @NullMarked
-final class PoolTypes {
+public final class PoolTypes {
   private static final int MAX_FIELDS = 14;
   private static final long MAX_BYTES = 1 << 20;
 
@@ -65,7 +65,7 @@ final class PoolTypes {
           all.add(
               type instanceof CType.Record it
                   ? describe(it)
-                  : new PoolType(type, false, List.of()));
+                  : new PoolType(type, false, false, List.of()));
           return all.size() - 1;
         });
   }
@@ -127,6 +127,7 @@ final class PoolTypes {
       return new PoolType(
           type,
           true,
+          true,
           type.fields().stream().limit(MAX_FIELDS).toList(),
           Optional.of(classes.get(type.spelling())));
     }
@@ -158,6 +159,7 @@ final class PoolTypes {
     return new PoolType(
         type,
         isState,
+        hasGetter(type),
         members.stream()
             .filter(
                 it ->
@@ -208,13 +210,13 @@ final class PoolTypes {
         };
   }
 
-  static boolean isPlainNumber(CType type) {
+  public static boolean isPlainNumber(CType type) {
     return type.isNumber()
         && type.sizeBytes() <= Long.BYTES
         && (type.isInteger() || type.sizeBytes() >= Float.BYTES);
   }
 
-  static boolean isPrivate(CType.Field member) {
+  public static boolean isPrivate(CType.Field member) {
     return member.name().matches("(?i)_.*|.*(reserved|private|internal).*");
   }
 

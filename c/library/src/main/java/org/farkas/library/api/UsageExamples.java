@@ -49,7 +49,7 @@ public final class UsageExamples {
   private final Map<String, Set<String>> values = new HashMap<>();
 
   /** The names that follow a dot or an arrow. */
-  final Set<String> members = new HashSet<>();
+  public final Set<String> members = new HashSet<>();
 
   /** The members that a statement assigns. */
   final Set<String> assignedMembers = new HashSet<>();

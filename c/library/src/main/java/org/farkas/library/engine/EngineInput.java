@@ -3,12 +3,10 @@ package org.farkas.library.engine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.frontend.clang.api.CppInterface;
@@ -18,11 +16,15 @@ import org.farkas.library.api.ApiParameter.Role;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.PoolType;
 import org.farkas.library.api.StructMember;
-import org.farkas.library.engine.EngineProtocol.Argument;
-import org.farkas.library.engine.EngineProtocol.Mode;
-import org.farkas.library.engine.EngineProtocol.Place;
-import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.LibraryCalls;
 import org.farkas.library.text.SampleData;
+import org.farkas.library.views.Form;
+import org.farkas.library.views.ViewPart;
+import org.farkas.library.views.Views;
+import org.farkas.rows.Argument;
+import org.farkas.rows.Argument.Mode;
+import org.farkas.rows.Place;
+import org.farkas.rows.Step;
 import org.farkas.source.CType;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
@@ -32,8 +34,6 @@ import org.jspecify.annotations.Nullable;
 /** Makes the request that {@code input.c} reads. */
 @NullMarked
 final class EngineInput {
-  private static final Pattern WORD = Pattern.compile("[A-Z]+(?![a-z])|[A-Z]?[a-z]+");
-
   private final LibraryApi api;
   private final Map<String, Integer> indexes = new HashMap<>();
 
@@ -52,31 +52,17 @@ final class EngineInput {
   static EngineProtocol.Request of(LibraryApi api, LibrarySearch.Request request) {
     LibrarySearch.Surroundings surroundings = request.surroundings();
     EngineInput input = new EngineInput(api, surroundings.samples());
-    LibrarySearch.Limits limits = request.limits();
     return new EngineProtocol.Request(
-        new EngineProtocol.Settings(
-            limits.seed(),
-            limits.workers(),
-            limits.counted(),
-            limits.searchMillis(),
-            limits.patienceMillis(),
-            limits.polishMillis(),
-            limits.strengthenMillis(),
-            limits.allowance().millis(),
-            limits.allowance().millisPerTest(),
-            limits.byYield().leastMillis(),
-            limits.byYield().rivalMillis(),
-            surroundings.hasFolder(),
-            request.compares()),
+        settings(request, false),
         request.slots(),
         request.wanted().stream().boxed().toList(),
         request.mutants().length(),
         request.mutants().stream().boxed().toList(),
         api.types().stream().map(input::type).toList(),
         api.operations().stream().map(it -> input.operation(it, request)).toList(),
-        request.words().stream().map(EngineProtocol::hexadecimal).toList(),
-        request.samples().stream().map(EngineProtocol::hexadecimal).toList(),
-        surroundings.samples().stream().map(it -> EngineProtocol.hexadecimal(it.bytes())).toList(),
+        request.material().words().stream().map(Argument::hexadecimal).toList(),
+        request.material().samples().stream().map(Argument::hexadecimal).toList(),
+        surroundings.samples().stream().map(it -> Argument.hexadecimal(it.bytes())).toList(),
         Stream.concat(
                 Stream.of(PassableFault.values())
                     .filter(PassableFault::isAlwaysTolerated)
@@ -86,10 +72,59 @@ final class EngineInput {
                 it ->
                     new EngineProtocol.Site(
                         it.fault(),
-                        EngineProtocol.hexadecimal(LibraryTest.asBytes(it.file())),
+                        Argument.hexadecimal(LibraryCalls.asBytes(it.file())),
                         it.line()))
             .toList(),
         request.seeds().stream().map(input::seed).filter(it -> !it.steps().isEmpty()).toList());
+  }
+
+  static EngineProtocol.Settings settings(LibrarySearch.Request request, boolean compares) {
+    LibrarySearch.Limits limits = request.limits();
+    return new EngineProtocol.Settings(
+        limits.seed(),
+        limits.workers(),
+        limits.counted(),
+        limits.searchMillis(),
+        limits.patienceMillis(),
+        limits.polishMillis(),
+        limits.strengthenMillis(),
+        limits.allowance().millis(),
+        limits.allowance().millisPerTest(),
+        limits.byYield().leastMillis(),
+        limits.byYield().rivalMillis(),
+        request.surroundings().hasFolder(),
+        compares);
+  }
+
+  static EngineProtocol.Definitions of(LibraryApi api, Views views) {
+    return new EngineProtocol.Definitions(
+        EngineProtocol.Command.VIEWS,
+        views.all().stream().map(it -> new EngineProtocol.View(it.poolType(), parts(it.parts()))).toList(),
+        IntStream.range(0, api.types().size()).mapToObj(views::ofType).toList(),
+        IntStream.range(0, api.operations().size()).mapToObj(views::ofResult).toList());
+  }
+
+  private static List<EngineProtocol.Part> parts(List<ViewPart> parts) {
+    List<EngineProtocol.Part> all = new ArrayList<>();
+    for (ViewPart each : parts) {
+      Form form = each.form();
+      long offset = each.member().map(CType.Field::offsetBits).orElse(0L) / Byte.SIZE;
+      EngineProtocol.Value value =
+          new EngineProtocol.Value(
+              form.kind(),
+              form.size(),
+              form.isSigned(),
+              form.view(),
+              form.byValue(),
+              form.release(),
+              form.other().map(it -> it.offsetBits() / Byte.SIZE - offset).orElse(0L),
+              form.other().map(it -> it.type().sizeBytes()).orElse(0L));
+      int labelSize = each.label().isEmpty() ? 0 : each.label().length() + 1;
+      all.add(
+          new EngineProtocol.Part(
+              each.kind(), labelSize, offset, each.count(), each.isKey(), each.operation(), value, each.inputs(), parts(each.parts())));
+    }
+    return all;
   }
 
   private EngineProtocol.Operation operation(ApiOperation it, LibrarySearch.Request request) {
@@ -99,7 +134,6 @@ final class EngineInput {
         it.setsUp(),
         it.isVariadic(),
         it.furtherCount(),
-        topics(it.name()),
         it.parameters().stream()
             .map(each -> parameter(each, isNeverNull(each) || isReceiver(it, each)))
             .toList(),
@@ -117,16 +151,6 @@ final class EngineInput {
     return it.declared() instanceof CType.Pointer ? !it.mayBeNull() : it.role() == Role.OBJECT;
   }
 
-  /** A bit for each word of a function's name but the first, which is mostly a verb. */
-  private static long topics(String function) {
-    return WORD.matcher(function.replaceFirst(".*::", ""))
-        .results()
-        .skip(1)
-        .map(it -> it.group().toLowerCase(Locale.ROOT).replaceFirst("s$", ""))
-        .mapToLong(it -> 1L << Math.floorMod(it.hashCode(), Long.SIZE - 1))
-        .reduce(0, (one, other) -> one | other);
-  }
-
   private EngineProtocol.Type type(PoolType type) {
     return new EngineProtocol.Type(
         api.sizeOf(type),
@@ -138,25 +162,7 @@ final class EngineInput {
         type.isShown(),
         type.cpp().filter(CppInterface.Type::polymorphic).isPresent(),
         type.isList(),
-        type.fields().stream().map(EngineInput::field).toList(),
         List.copyOf(api.basesOf(type)));
-  }
-
-  private static EngineProtocol.Field field(CType.Field field) {
-    Role role =
-        switch (field.type()) {
-          case CType.Pointer it when it.pointee().isChar() -> Role.OBJECT;
-          case CType.Pointer it -> it.pointee().isByte() ? Role.LENGTH : Role.CELL;
-          case CType.Array _ -> Role.DATA;
-          case CType.Floating _ -> Role.REAL;
-          default -> Role.NUMBER;
-        };
-    CType number = role == Role.CELL ? ((CType.Pointer) field.type()).pointee() : field.type();
-    return new EngineProtocol.Field(
-        role,
-        field.offsetBits() / Byte.SIZE,
-        number.sizeBytes(),
-        ApiParameter.integer(number).filter(CType.Int::signed).isPresent());
   }
 
   private EngineProtocol.Parameter parameter(ApiParameter it, boolean byValue) {
@@ -187,7 +193,7 @@ final class EngineInput {
             .orElse(new EngineProtocol.Member(0, 0, 0, 0)));
   }
 
-  private static int bits(ApiParameter parameter) {
+  static int bits(ApiParameter parameter) {
     return parameter
         .member()
         .map(StructMember::field)
@@ -213,10 +219,10 @@ final class EngineInput {
 
   private EngineProtocol.Seed seed(Scenario seed) {
     Map<String, Place> made = new HashMap<>();
-    List<EngineProtocol.Step> steps = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
     for (Scenario.Operation step : seed.operations()) {
-      int index = indexOf(step).orElse(EngineProtocol.ABSENT);
-      if (index == EngineProtocol.ABSENT) {
+      int index = indexOf(step).orElse(-1);
+      if (index == -1) {
         continue;
       }
       List<ApiParameter> parameters = api.operations().get(index).parameters();
@@ -240,15 +246,15 @@ final class EngineInput {
             value instanceof ScenarioValue.Address it
                 ? it.name()
                 : value instanceof ScenarioValue.Made it ? it.name() : "";
-        Place maker = name.isEmpty() ? null : made.putIfAbsent(name, Place.argument(id, k));
+        Place maker = name.isEmpty() ? null : made.putIfAbsent(name, new Place(id, k));
         ScenarioValue given = name.isEmpty() ? value : seed.objects().get(name);
         arguments.add(
             maker != null
-                ? new Argument(Mode.MADE, false, maker, 0, "")
+                ? Argument.madeAt(maker)
                 : argument(parameters.get(k), given, Mode.VALUE, false));
       }
       made.put(step.result().orElse(""), Place.result(id));
-      steps.add(new EngineProtocol.Step(index, id, step.times(), arguments));
+      steps.add(new Step(index, id, step.times(), arguments));
     }
     return new EngineProtocol.Seed(steps);
   }
@@ -259,27 +265,27 @@ final class EngineInput {
     Role role = parameter.role();
     return switch (value) {
       case ScenarioValue.Composed it
-          when it.form().equals(LibraryTest.FILE) && it.parts().size() == 1 && role == Role.DATA ->
+          when it.form().equals(LibraryCalls.FILE) && it.parts().size() == 1 && role == Role.DATA ->
           data(Mode.IN_FILE, it.parts().firstEntry().getValue());
       case ScenarioValue.Composed it when SampleData.of(it).isPresent() -> data(Mode.VALUE, it);
       case ScenarioValue.Composed it
-          when it.form().equals(LibraryTest.DESCRIPTOR)
+          when it.form().equals(LibraryCalls.DESCRIPTOR)
               && role == Role.NUMBER
               && it.parts().get(0L) instanceof ScenarioValue.Composed file
               && file.parts().size() == 1 ->
           data(Mode.IN_FILE, file.parts().firstEntry().getValue());
-      case ScenarioValue.Composed it when it.form().equals(LibraryTest.WRITABLE) ->
+      case ScenarioValue.Composed it when it.form().equals(LibraryCalls.WRITABLE) ->
           argument(parameter, it.parts().get(0L), mode, counted);
       case ScenarioValue.Composed it
           when it.parts().size() == 1
-              && (role == Role.ANY || it.form().equals(LibraryTest.COUNTED)) ->
+              && (role == Role.ANY || it.form().equals(LibraryCalls.COUNTED)) ->
           argument(
               parameter,
               it.parts().firstEntry().getValue(),
               role == Role.ANY ? Mode.ITEM : mode,
-              it.form().equals(LibraryTest.COUNTED));
+              it.form().equals(LibraryCalls.COUNTED));
       case ScenarioValue.Scalar it when mode == Mode.ITEM || parameter.integer().isPresent() ->
-          new Argument(mode, counted, Place.NOWHERE, fitted(api.valueOf(it.text()), parameter), "");
+          new Argument(mode, counted, false, Place.NOWHERE, fitted(api.valueOf(it.text()), parameter), "", false, Argument.NO_SAMPLE, List.of());
       case ScenarioValue.Scalar it
           when role == Role.REAL && it.text().matches("-?\\d+(\\.\\d+(E-?\\d+)?)?") ->
           plain(Mode.VALUE, Double.doubleToLongBits(Double.parseDouble(it.text())), "");
@@ -302,9 +308,9 @@ final class EngineInput {
                 : 0;
         yield plain(
             Mode.VALUE,
-            LibraryTest.capacity(
+            LibraryCalls.capacity(
                 Objects.requireNonNull(value), api.sizeOf(api.types().get(parameter.type()))),
-            LibraryTest.contents(value).replaceAll("(?s).", "$0" + "\0".repeat(padding)));
+            LibraryCalls.contents(value).replaceAll("(?s).", "$0" + "\0".repeat(padding)));
       }
       case null, default -> plain(Mode.UNSET, 0, "");
     };
@@ -317,14 +323,14 @@ final class EngineInput {
   }
 
   private static Argument plain(Mode mode, long value, String data) {
-    return new Argument(mode, false, Place.NOWHERE, value, EngineProtocol.hexadecimal(data));
+    return new Argument(mode, false, false, Place.NOWHERE, value, Argument.hexadecimal(data), false, Argument.NO_SAMPLE, List.of());
   }
 
   /** The project may no longer have the sample. */
   private Argument data(Mode mode, ScenarioValue contents) {
     Optional<SampleData> sample = SampleData.of(contents);
     if (sample.isEmpty()) {
-      return plain(mode, 0, LibraryTest.contents(contents));
+      return plain(mode, 0, LibraryCalls.contents(contents));
     }
     return new Argument(
         mode,
@@ -339,8 +345,8 @@ final class EngineInput {
             .filter(_ -> samplePaths.contains(sample.get().path()))
             .map(
                 it ->
-                    new EngineProtocol.Edit(
-                        it.at(), it.removed(), EngineProtocol.hexadecimal(it.added())))
+                    new Argument.Edit(
+                        it.at(), it.removed(), Argument.hexadecimal(it.added())))
             .toList());
   }
 }

@@ -1,33 +1,27 @@
 package org.farkas.library.engine;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
-import org.farkas.library.text.LibraryTest;
+import org.farkas.library.views.Form;
+import org.farkas.library.views.ViewPart;
+import org.farkas.rows.Place;
+import org.farkas.rows.Show;
+import org.farkas.rows.Step;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The JSON messages between Java and the native search. {@code input.c} reads one {@link Request}.
- * {@code output.c} prints lines, each an object with one field whose name is the kind of the
- * message. Bytes are hexadecimal strings. Types and operations are indexes in the request's lists.
+ * The JSON messages between Java and the native search. {@code input.c} reads one {@link Request},
+ * and then {@code engine.c} reads commands. {@code output.c} prints lines, each an object with one
+ * field whose name is the kind of the message. Bytes are hexadecimal strings. Types and operations
+ * are indexes in the request's lists.
  */
 @NullMarked
 final class EngineProtocol {
-  /** Stands for an index that does not apply. */
-  static final int ABSENT = -1;
-
   private EngineProtocol() {}
-
-  /** Encodes a text with one byte in each char. */
-  static String hexadecimal(String text) {
-    return HexFormat.of().formatHex(text.getBytes(StandardCharsets.ISO_8859_1));
-  }
-
-  static String bytes(String hexadecimal) {
-    return new String(HexFormat.of().parseHex(hexadecimal), StandardCharsets.ISO_8859_1);
-  }
 
   static String text(String hexadecimal) {
     return new String(HexFormat.of().parseHex(hexadecimal), StandardCharsets.UTF_8);
@@ -55,12 +49,15 @@ final class EngineProtocol {
       List<Seed> seeds) {}
 
   /** A {@link FaultSite}, with the bytes of its path. */
-  record Site(PassableFault fault, String file, int line) {}
+  record Site(PassableFault fault, String file, int line) {
+    FaultSite within(Path root) {
+      return new FaultSite(fault, text(file), line).within(root);
+    }
+  }
 
   /**
    * The values of {@link LibrarySearch.Limits} and {@link LibrarySearch.Allowance}.
    *
-   * @param searchMillis zero only replays the seeds
    * @param compares whether the second copy of the library is another version
    */
   record Settings(
@@ -89,18 +86,13 @@ final class EngineProtocol {
       boolean shown,
       boolean polymorphic,
       boolean list,
-      List<Field> fields,
       List<Integer> bases) {}
-
-  /** A member that tests check. Its offset and size are in bytes. */
-  record Field(ApiParameter.Role role, long offset, long size, boolean signed) {}
 
   /**
    * What a step can call.
    *
    * @param wanted whether it needs tests that show each of its outputs
    * @param further how many of its arguments are variable ones
-   * @param topics has a bit for each word of its name but the first
    */
   record Operation(
       ApiOperation.Purpose purpose,
@@ -108,17 +100,16 @@ final class EngineProtocol {
       boolean setsUp,
       boolean variadic,
       int further,
-      long topics,
       List<Parameter> parameters,
       Parameter result) {}
 
   /**
    * A parameter or a result.
    *
-   * @param partner the index of the buffer or length that belongs to it, or {@link #ABSENT}
+   * @param partner the index of the buffer or length that belongs to it, or -1
    * @param byValue whether it is never NULL
    * @param elements the fixed length of a buffer; for an object, 1 if it is an array of pointers
-   * @param listType the type of the arrays that it can take, or {@link #ABSENT}
+   * @param listType the type of the arrays that it can take, or -1
    */
   record Parameter(
       ApiParameter.Role role,
@@ -142,124 +133,103 @@ final class EngineProtocol {
   /** Calls that the search starts from. The id of each step is its index. */
   record Seed(List<Step> steps) {}
 
-  /** A call, which is made {@code times} times. */
-  record Step(int operation, int id, int times, List<Argument> arguments) {}
+  /** What the engine is told to do. Each answer ends with the message "end". */
+  enum Command {
+    VIEWS,
+    SEARCH,
+    RUN,
+    STRENGTHEN
+  }
 
-  /** How an argument is given. */
-  enum Mode {
-    /** By its own value and bytes. */
-    VALUE,
-    NULL_VALUE,
-    /** As an object that an earlier step has made. */
-    MADE,
-    /** As the opaque pointer whose number is the value. */
-    ITEM,
-    /** As the path or the descriptor of a file that holds its bytes. */
-    IN_FILE,
-    /** Not at all, so the search chooses it. */
-    UNSET
+  /** Replaces all views. The lists give each type and each operation the index of its view, or -1. */
+  record Definitions(Command command, List<View> views, List<Integer> ofTypes, List<Integer> ofResults) {}
+
+  record View(int type, List<Part> parts) {}
+
+  /** A {@link ViewPart}. */
+  record Part(
+      ViewPart.Kind kind,
+      int labelSize,
+      long offset,
+      long count,
+      boolean key,
+      int operation,
+      Value form,
+      List<ViewPart.Input> inputs,
+      List<Part> parts) {}
+
+  /** A {@link Form}. The offset of the other member counts from the value's own. */
+  record Value(
+      Form.Kind kind, long size, boolean signed, int view, boolean byValue, int release, long otherOffset, long otherSize) {}
+
+  /** Its answer has the messages "entry", "fault", "loss" and "learnt"; for versions, also "row". */
+  record Search(Command command, Settings settings) {}
+
+  /** Its answer has the messages "row" and "mutants". */
+  record Strengthening(Command command, long millis, int most) {}
+
+  /** Runs that are not started in time get no answer. */
+  record Batch(Command command, Question question, long millis, List<Run> runs) {}
+
+  /** Its question says what the subject is. */
+  record Run(List<Step> steps, int subject) {}
+
+  /** What is asked about each run. The answer "yes" is a message "row", and "no" is none. */
+  enum Question {
+    /** Do the steps run as they are? The message is "probe". */
+    PROBE,
+    /** Are there releases with which they leak nothing, and are they stable? */
+    CONFIRM,
+    /** Does the view whose index is the subject work on their watched object? */
+    INSPECT,
+    /** Are they confirmed, and do they kill a living mutant? */
+    KILL,
+    /** Do they behave the same at many addresses? */
+    ADDRESSES,
+    /** Do they end in the fault whose index is the subject? */
+    FAULT,
+    /** Do the two versions differ? If the subject is 1, the new one must fault. */
+    DIFFERENCE
   }
 
   /**
-   * An argument.
+   * The message "probe".
    *
-   * @param counted whether the value grows by one in each repetition
-   * @param array whether the search has found that a pointer to one number needs an array
-   * @param source where the object of a {@link Mode#MADE} argument comes from
-   * @param value a number, the bits of a double, or the least number of elements of data
-   * @param writable whether the library changes such a string
-   * @param sample the index of the file that has its data, or {@link #ABSENT}
+   * @param index that of its run
+   * @param slots the bytes of a set of bits
+   * @param notes two bytes for each other goal, with its distance from the last slot
    */
-  record Argument(
-      Mode mode,
-      boolean counted,
-      boolean array,
-      Place source,
-      long value,
-      String bytes,
-      boolean writable,
-      int sample,
-      List<Edit> edits) {
-    Argument(Mode mode, boolean counted, Place source, long value, String bytes) {
-      this(mode, counted, false, source, value, bytes, false, ABSENT, List.of());
-    }
-  }
-
-  /** It replaces some bytes of a sample. */
-  record Edit(long at, long removed, String added) {}
-
-  /** What of a step is meant. */
-  enum Part {
-    ARGUMENT,
-    RETURNED,
-    NO_PART
-  }
+  record Probe(
+      int index, String slots, String notes, int failures, boolean endsInFailure, int oddities, long textSize, long textHash) {}
 
   /**
-   * An argument or the result of a step.
+   * A {@link Show} with figures about its text.
    *
-   * @param step the id of the step
-   * @param parameter the index of an {@link Part#ARGUMENT}, and otherwise zero
+   * @param message that of an exception
    */
-  record Place(int step, Part part, int parameter) {
-    static final Place NOWHERE = new Place(0, Part.NO_PART, 0);
+  record Observation(
+      int after, Place place, Show.Kind kind, int number, String detail, int size, int values, long hash, String message) {}
 
-    static Place argument(int step, int parameter) {
-      return new Place(step, Part.ARGUMENT, parameter);
-    }
-
-    static Place result(int step) {
-      return new Place(step, Part.RETURNED, 0);
-    }
-  }
-
-  /**
-   * What a test expects.
-   *
-   * @param after the index of the step that it follows
-   * @param field the index of a member of the subject, or {@link #ABSENT}
-   * @param element an index in the array that the subject or its member is, or {@link #ABSENT}
-   * @param value a number, the bits of a double, a checksum, or the number of an exception
-   * @param file the bytes of the name of a checked file
-   * @param same the object that a check of the kind {@code SAME} expects
-   * @param stream the stream that a check of the kind {@code PRINTS} reads
-   * @param cut whether the bytes are only the start of the printed text
-   */
-  record Check(
-      int after,
-      Place subject,
-      int field,
-      int element,
-      LibraryTest.Kind kind,
-      long value,
-      int size,
-      String bytes,
-      String file,
-      Place same,
-      String stream,
-      boolean cut) {}
-
-  /**
-   * The message "test".
-   *
-   * @param order its position in the suite
-   * @param key the index of the step that it is about
-   * @param successes the operations that it calls without an error
-   */
-  record Test(
+  /** The message "row". */
+  record Row(
+      Probe probe,
       List<Step> steps,
-      int order,
-      int key,
-      boolean succeeds,
       boolean keepsBlocks,
       boolean keepsState,
       boolean usesFolder,
+      boolean usesStubs,
+      boolean revisits,
+      boolean failedAllocation,
       List<Integer> successes,
       List<Site> passed,
-      List<Check> checks) {}
+      List<Observation> shows,
+      List<Integer> kills) {}
 
-  /** The message "fault": the last of these calls has undefined behaviour. */
-  record Fault(List<Step> steps) {}
+  /**
+   * The message "entry", with the cheapest steps for a goal. In the message "fault", the last step
+   * has undefined behaviour.
+   */
+  record Entry(int index, int cost, String slots, String notes, List<Step> steps) {}
 
   /**
    * The message "loss". {@link LibrarySearch.Loss} explains it.
@@ -277,17 +247,27 @@ final class EngineProtocol {
       List<Integer> slots,
       List<Integer> operations) {}
 
-  /** The message "dropped": the suite can do without a test that was printed before. */
-  record Dropped(int order) {}
-
-  /** The message "summary", which is the last. {@link LibrarySearch.Result} explains its lists. */
-  record Summary(
-      String statistics,
-      int unpolished,
+  /**
+   * The message "learnt".
+   *
+   * @param pure the operations whose calls change nothing
+   * @param withOnlyDefaults those of them that have returned only zero or NULL
+   */
+  record Learnt(
       boolean unfinished,
-      List<Integer> killed,
-      List<Integer> survivors,
       List<Integer> madeTypes,
       List<Integer> builders,
-      List<Integer> unseen) {}
+      List<Integer> pure,
+      List<Integer> destructors,
+      List<Integer> withOnlyDefaults) {}
+
+  /** The message "mutants". {@link LibrarySearch.Result} explains its lists. */
+  record Mutants(List<Integer> killed, List<Integer> survivors) {}
+
+  /**
+   * The message "end".
+   *
+   * @param started how many runs of a batch were started in time
+   */
+  record End(String statistics, long millis, int started) {}
 }

@@ -48,7 +48,7 @@ public final class LibraryProgram {
   private final boolean cpp;
   private final List<Path> own;
   private final List<String> libraries;
-  private final Map<List<String>, Path> refusals = new HashMap<>();
+  private final Map<String, Path> wrappers = new HashMap<>();
   private final Map<String, String> replacements;
   private final Set<String> defined = new HashSet<>();
   private List<String> mutated = List.of();
@@ -157,29 +157,45 @@ public final class LibraryProgram {
       all.add("-Wl,--allow-multiple-definition"); // a suite includes fixtures, as the thunks do
     }
     List<String> refused = new ArrayList<>();
+    Map<String, String> noted = new TreeMap<>();
     replacements.forEach(
         (symbol, stub) -> {
           if (stub.equals(Externals.UNEXPECTED)
               || (SystemStubs.isStub(stub) && !hasStub.test(stub))) {
             refused.add(symbol);
+          } else if (mainFile.equals("engine") && SystemStubs.isStub(stub) && !SystemStubs.opensFiles(stub)) {
+            noted.put(symbol, stub);
           } else {
             all.add("-Wl,--defsym=__wrap_%s=%s".formatted(symbol, stub));
           }
         });
-    if (!refused.isEmpty()) {
-      all.add(refusing(refused).toString());
+    if (!refused.isEmpty() || !noted.isEmpty()) {
+      all.add(wrappers(refused, noted).toString());
     }
     return all;
   }
 
-  /** An object whose functions tell the search or the meter their names. */
-  private synchronized Path refusing(List<String> symbols) {
-    String text =
-        symbols.stream()
-            .map("long __wrap_%1$s(void) { return farkas_refuse(\"%1$s\"); }\n"::formatted)
-            .collect(Collectors.joining("", "long farkas_refuse(const char *);\n", ""));
-    return refusals.computeIfAbsent(
-        symbols,
+  /**
+   * An object with functions that stand for some of the system. A refused one tells the search or
+   * the meter its name. A noted one tells the search that it runs, and passes its arguments, which
+   * are all integers or pointers, to its stub.
+   */
+  private synchronized Path wrappers(List<String> refused, Map<String, String> noted) {
+    StringBuilder code = new StringBuilder("long farkas_refuse(const char *);\nextern int farkas_used_stub;\n");
+    refused.forEach(it -> code.append("long __wrap_%1$s(void) { return farkas_refuse(\"%1$s\"); }\n".formatted(it)));
+    noted.forEach(
+        (symbol, stub) ->
+            code.append(
+                """
+                long %2$s(long, long, long, long, long, long);
+                long __wrap_%1$s(long a, long b, long c, long d, long e, long f) {
+                  return farkas_used_stub = 1, %2$s(a, b, c, d, e, f);
+                }
+                """
+                    .formatted(symbol, stub)));
+    String text = code.toString();
+    return wrappers.computeIfAbsent(
+        text,
         _ -> {
           try {
             return LibraryObject.plain(

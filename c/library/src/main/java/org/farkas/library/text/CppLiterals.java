@@ -26,6 +26,9 @@ final class CppLiterals {
    */
   static String number(String text, CType type, boolean exact) {
     String plain = ValueText.number(text);
+    if (text.matches("[a-z]\\w*")) {
+      return text; // a parameter of the body, which has this type
+    }
     boolean isDigits = plain.matches("-?\\d+");
     return switch (type) {
       case CType.Enumeration it ->
@@ -52,14 +55,6 @@ final class CppLiterals {
     return code.length() < 4
         && Integer.parseInt(code) < 128
         && CharacterText.readable(Integer.parseInt(code));
-  }
-
-  /** What a result is compared with, without a warning about signs. */
-  static String expected(String text, CType type) {
-    String plain = number(text, type, false);
-    return type instanceof CType.Int it && !it.signed() && plain.matches("\\d+")
-        ? plain + "u"
-        : plain;
   }
 
   static String cast(String type, String value) {

@@ -1,12 +1,8 @@
 package org.farkas.library.text;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.IntStream;
 import org.farkas.frontend.clang.api.CallForm;
 import org.farkas.frontend.clang.api.CallForm.Operand;
 import org.farkas.frontend.clang.api.CppInterface;
@@ -17,90 +13,34 @@ import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
 import org.farkas.library.api.LibraryApi;
-import org.farkas.library.text.LibraryTest.Expectation;
 import org.farkas.source.CType;
-import org.farkas.source.tree.Expression;
-import org.farkas.source.tree.Statement;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
 
-/** The body of a test of a C++ library. Its checks have the macros of GoogleTest. */
+/** Writes the steps of a scenario in C++. */
 @NullMarked
-public final class CppStatements {
+final class CppStatements extends Statements {
   private static final int MAX_TYPE_NAME = 48;
 
-  /** Without a variable, these checks are about the log of calls, and not about a result. */
-  private static final List<LibraryTest.Kind> OF_CALLS =
-      List.of(LibraryTest.Kind.CALLS, LibraryTest.Kind.IGNORED);
-
-  private final LibraryApi api;
-  private final LibraryTest test;
-  private final List<Statement> out = new ArrayList<>();
-  private final List<Statement> closings = new ArrayList<>();
-
-  /** For each variable, the parameter or result that has made it. */
-  private final Map<String, ApiParameter> makers = new HashMap<>();
-
-  private CppStatements(LibraryApi api, LibraryTest test) {
-    this.api = api;
-    this.test = test;
+  CppStatements(LibraryApi api, Scenario scenario) {
+    super(api, scenario);
   }
 
-  public static List<Statement> of(LibraryApi api, LibraryTest test) {
-    CppStatements body = new CppStatements(api, test);
-    if (test.checks().stream().anyMatch(it -> it.kind() == LibraryTest.Kind.CALLS)) {
-      body.line("farkas_calls();");
-    }
-    IntStream.range(0, test.scenario().operations().size()).forEach(body::step);
-    body.out.addAll(body.closings);
-    return body.out;
-  }
-
-  private static Statement text(String code) {
-    return new Statement.Line(new Expression.Text(code));
-  }
-
-  private void line(String code) {
-    out.add(text(code));
-  }
-
-  private void step(int index) {
-    Scenario.Operation step = test.scenario().operations().get(index);
-    ApiOperation operation = api.operation(step).orElseThrow();
+  @Override
+  Code code(Scenario.Operation step, ApiOperation operation) {
     Call call = operation.cpp().orElseThrow();
     String expression = expression(step, operation, call);
-    List<Expectation> checks =
-        new ArrayList<>(test.checks().stream().filter(it -> it.step() == index).toList());
-    Optional<Expectation> ofResult =
-        checks.stream()
-            .filter(it -> it.variable().isEmpty() && !OF_CALLS.contains(it.kind()))
-            .findFirst();
-    ofResult.ifPresent(checks::remove);
     boolean constructs = call.result().passing() == Passing.CONSTRUCTION;
     String type = CppSupport.declarable(call.result().spelling());
-    Statement statement;
     if (step.result().isPresent()) {
       String name = step.result().get();
       makers.put(name, operation.result());
-      statement =
-          text(
-              constructs
-                  ? type + " " + name + expression + ";"
-                  : declaration(call.result()) + name + " = " + expression + ";");
-    } else {
-      String value = constructs ? type + (expression.isEmpty() ? "()" : expression) : expression;
-      statement =
-          ofResult
-              .map(it -> CppChecks.of(it, value, operation.result(), this::pointer, api))
-              .orElseGet(
-                  () -> text((call.form().standsAlone() ? value : "(void)(" + value + ")") + ";"));
+      return code(
+          "", constructs ? type + " " + name + expression : declaration(call.result()) + name + " = " + expression);
     }
-    out.add(step.times() > 1 ? new Statement.Loop("i", step.times(), statement) : statement);
-    for (Expectation each : checks) {
-      ApiParameter maker = each.variable().isEmpty() ? operation.result() : maker(each.variable());
-      out.add(CppChecks.of(each, subject(each), maker, this::pointer, api));
-    }
+    String value = constructs ? type + (expression.isEmpty() ? "()" : expression) : expression;
+    return code(value, call.form().standsAlone() ? value : "(void)(" + value + ")");
   }
 
   private static String declaration(Value result) {
@@ -117,10 +57,12 @@ public final class CppStatements {
     List<Operand> arguments = new ArrayList<>();
     for (ApiParameter each : operation.parameters()) {
       ScenarioValue value = step.arguments().getOrDefault(each.name(), new ScenarioValue.Null());
-      if (copiesLiteral(call) && isLiteral(value)) {
+      if (copiesLiteral(call) && DataParameter.of(value).isPresent()) {
+        return stringArguments(DataParameter.of(value).orElseThrow());
+      } else if (copiesLiteral(call) && isLiteral(value)) {
         return each.cpp().orElseThrow().passing() == Passing.ELEMENTS
             ? list(each, value)
-            : CppLiterals.stringArguments(LibraryTest.contents(value));
+            : CppLiterals.stringArguments(LibraryCalls.contents(value));
       }
       arguments.add(
           each.role() == Role.END && value instanceof ScenarioValue.Scalar(String offset)
@@ -128,6 +70,10 @@ public final class CppStatements {
               : argument(each, value, call));
     }
     return call.form().text(arguments);
+  }
+
+  private static String stringArguments(DataParameter data) {
+    return "(" + data.text() + (data.isSized() ? ", " + data.size() : "") + ")";
   }
 
   /** A string or container that is made from a literal needs no second one as its argument. */
@@ -145,7 +91,7 @@ public final class CppStatements {
   }
 
   private static String list(ApiParameter parameter, ScenarioValue value) {
-    String data = LibraryTest.contents(value);
+    String data = LibraryCalls.contents(value);
     return data.isEmpty() ? "{}" : ValueText.list(data, parameter.pointee());
   }
 
@@ -157,7 +103,7 @@ public final class CppStatements {
           declare(
               it.name(),
               parameter,
-              Objects.requireNonNull(test.scenario().objects().get(it.name())));
+              Objects.requireNonNull(scenario.objects().get(it.name())));
         }
         yield use(parameter, it.name(), call);
       }
@@ -169,9 +115,18 @@ public final class CppStatements {
     Value cpp = parameter.cpp().orElseThrow();
     return switch (value) {
       case ScenarioValue.Scalar it -> CppLiterals.number(it.text(), cpp.type(), exact);
-      case ScenarioValue.Composed it when it.form().equals(LibraryTest.FILE) -> {
-        String contents = LibraryTest.contents(it.parts().firstEntry().getValue());
-        String path = it.form().replace("$0", ValueText.string(contents));
+      case ScenarioValue.Composed it when DataParameter.of(it).isPresent() -> {
+        DataParameter data = DataParameter.of(it).orElseThrow();
+        yield cpp.passing() != Passing.STRING
+            ? converted(parameter, CType.Int.CHAR, true, data.text(), exact)
+            : exact || data.isSized() ? cpp.spelling() + stringArguments(data) : data.text();
+      }
+      case ScenarioValue.Composed it when it.form().equals(LibraryCalls.FILE) -> {
+        ScenarioValue contents = it.parts().firstEntry().getValue();
+        String path =
+            DataParameter.of(contents)
+                .map(data -> "farkas_give_file(%s, %s)".formatted(data.text(), data.size()))
+                .orElseGet(() -> it.form().replace("$0", ValueText.string(LibraryCalls.contents(contents))));
         yield exact && cpp.passing() == Passing.STRING ? cpp.spelling() + "(" + path + ")" : path;
       }
       case ScenarioValue.Composed it -> {
@@ -181,7 +136,7 @@ public final class CppStatements {
             : text;
       }
       case ScenarioValue.Text _, ScenarioValue.Bytes _ -> {
-        String data = LibraryTest.contents(value);
+        String data = LibraryCalls.contents(value);
         yield switch (cpp.passing()) {
           case STRING -> CppLiterals.string(data, cpp.spelling(), exact);
           case ELEMENTS -> cpp.spelling() + list(parameter, value);
@@ -206,20 +161,12 @@ public final class CppStatements {
         : (value.isConstant() ? "const " : "") + value.spelling() + " *";
   }
 
-  private ApiParameter maker(String name) {
-    return Objects.requireNonNull(makers.get(name));
-  }
-
-  /** Whether a variable is its object or refers to it; the others are pointers or arrays. */
-  private boolean isObject(String name) {
+  @Override
+  boolean isObject(String name) {
     ApiParameter maker = maker(name);
     return maker.role() == Role.CELL
-        ? test.scenario().objects().get(name) instanceof ScenarioValue.Scalar
+        ? scenario.objects().get(name) instanceof ScenarioValue.Scalar
         : maker.role() == Role.OBJECT && (maker.isByValue() || maker.isReference());
-  }
-
-  private String pointer(String name) {
-    return isObject(name) ? "&" + name : name;
   }
 
   private Operand use(ApiParameter parameter, String name, Call call) {
@@ -292,29 +239,22 @@ public final class CppStatements {
 
   private void declare(String name, ApiParameter parameter, ScenarioValue value) {
     CType type = parameter.pointee().voidAsBytes();
-    String data = LibraryTest.contents(value);
+    String data = LibraryCalls.contents(value);
     Value cpp = parameter.cpp().orElseThrow();
-    if (parameter.role() == Role.VARIABLE) {
+    if (DataParameter.of(value).isPresent()) {
+      before.addAll(declareCopy(name, parameter, DataParameter.of(value).orElseThrow()));
+    } else if (parameter.role() == Role.VARIABLE) {
       String pointer =
           cpp.passing() == Passing.PLAIN ? cpp.spelling().replaceFirst("\\*$", "") : cpp.spelling();
-      line(pointer + name + " = nullptr;");
+      before.add(pointer + name + " = nullptr;");
     } else if (value instanceof ScenarioValue.Scalar(String text)) {
-      line(api.declare(type, name) + " = " + CppLiterals.number(text, type, false) + ";");
+      before.add(api.declare(type, name) + " = " + CppLiterals.number(text, type, false) + ";");
     } else if (parameter.role() == Role.STREAM) {
-      TestStatements.openStream(name, data).forEach(this::line);
-      closings.add(text("std::fclose(" + name + ");"));
+      before.addAll(CStatements.openStream(name, data));
+      closings.add("std::fclose(" + name + ");");
     } else {
-      line(TestStatements.array(api, name, parameter, value, /* roomForEnd= */ true));
+      before.add(CStatements.array(api, name, parameter, value, /* roomForEnd= */ true));
     }
   }
 
-  private String subject(Expectation check) {
-    String name = check.variable();
-    if (name.isEmpty()) {
-      return "farkas_calls()";
-    } else if (!check.member().isEmpty()) {
-      return name + (isObject(name) ? "." : "->") + check.member();
-    }
-    return maker(name).role() == Role.STREAM ? name + "_data" : name;
-  }
 }

@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
-import org.farkas.base.text.CLexer;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,11 +21,13 @@ public final class CppSupport {
               "cstdlib",
               "cstring",
               "initializer_list",
+              "iterator",
               "new",
               "sstream",
               "stdexcept",
               "string",
               "type_traits",
+              "typeinfo",
               "utility")
           .map("#include <%s>\n"::formatted)
           .collect(Collectors.joining());
@@ -37,12 +38,9 @@ public final class CppSupport {
       List.of(
           new Part("type", List.of("farkas_type", "farkas_const")),
           new Part("text", List.of("farkas_text")),
-          new Part("bytes", List.of("farkas_bytes")),
-          new Part("checksum", List.of("farkas_checksum")),
           new Part("streams", List.of("farkas_open_memory")),
-          new Part("files", List.of("farkas_file_with")),
+          new Part("files", List.of("farkas_file_with", "farkas_give_file")),
           new Part("printed", List.of("farkas_printed")),
-          new Part("items", List.of("farkas_item")),
           new Part("log", List.of("farkas_record", "farkas_calls")),
           new Part("calls", List.of("farkas_record")));
 
@@ -52,9 +50,8 @@ public final class CppSupport {
     return Resources.text(CppSupport.class, name + ".cpp") + "\n";
   }
 
-  /** The fakes and helpers that some statements name. */
-  public static String forTests(CppInterface cpp, String statements) {
-    Set<String> words = Set.copyOf(CLexer.words(statements));
+  /** The fakes and helpers that some words name. */
+  public static String forCalls(CppInterface cpp, Set<String> words) {
     String fakes =
         cpp.classes().entrySet().stream()
             .filter(it -> words.contains(it.getKey()) && !it.getValue().definition().isEmpty())
@@ -66,7 +63,21 @@ public final class CppSupport {
             .filter(it -> it.names.stream().anyMatch(isUsed))
             .map(it -> part(it.file))
             .collect(Collectors.joining())
+        + SupportText.part("items", words.contains("farkas_item") || words.contains("farkas_item_number"))
         + fakes;
+  }
+
+  /**
+   * The definitions for some rows.
+   *
+   * @param comparison the statement with which a row compares its text
+   */
+  static String forRows(CppInterface cpp, RowSheet sheet, String comparison) {
+    Set<String> words = sheet.words();
+    String rare = RowHelpers.withoutInline(RowHelpers.rare(words));
+    words.add("farkas_calls");
+    String check = RowHelpers.part("check.cpp").replace("RESETS", "farkas_calls();").replace("COMPARISON", comparison);
+    return RowHelpers.withoutInline(RowHelpers.common(true)) + forCalls(cpp, words) + check + rare + sheet.support();
   }
 
   /** A type as it can stand before a name, a star or a parenthesis. */

@@ -8,11 +8,9 @@ import java.util.stream.Stream;
 import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.cpp.CppSuite;
-import org.farkas.emit.cpp.values.CatchChecks;
 import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.source.tree.Printer;
-import org.farkas.source.tree.Statement;
+import org.farkas.frontend.clang.api.CppInterface;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -42,11 +40,7 @@ public record LinkedCppSuite(
    * @param id its name without {@code test_}; its first word is its group
    * @param alone whether it changes variables that no test can reset
    */
-  public record Body(String id, List<Statement> statements, boolean alone) {
-    public String plainText() {
-      return Printer.EXACT.body(statements);
-    }
-  }
+  public record Body(String id, String statements, boolean alone) {}
 
   public String fileName() {
     return "test_" + unit + ".cpp";
@@ -90,12 +84,20 @@ public record LinkedCppSuite(
                 all.isEmpty() ? "" : "\n"));
   }
 
-  /**
-   * The whole file.
-   *
-   * @param support definitions that the tests use
-   */
-  public String text(List<Body> tests, String support) {
+  private String comparison() {
+    if (catchStyle().isPresent()) {
+      return "INFO(#call); EXPECT_STREQ(row_text(), expected)";
+    }
+    return framework.isPresent()
+        ? "EXPECT_STREQ(row_text(), expected) << #call"
+        : "farkas_check(farkas_same_text(row_text(), expected), __LINE__, #call, #expected, farkas_got)";
+  }
+
+  /** The whole file. */
+  public String text(CppInterface cpp, RowSheet sheet) {
+    List<Body> tests =
+        sheet.tables().stream().map(it -> new Body(it.id(), RowSheet.indented(it.statements()), it.runsAlone())).toList();
+    String support = CppSupport.forRows(cpp, sheet, comparison());
     boolean forks = tests.stream().anyMatch(Body::alone);
     String bodies = tests.stream().map(this::test).collect(Collectors.joining("\n"));
     String checks =
@@ -118,7 +120,6 @@ public record LinkedCppSuite(
         + includes
         + "\n"
         + checks
-        + CppSuite.helpersNamedIn(bodies)
         + "\n"
         + QUIET
         + "\n"
@@ -129,11 +130,7 @@ public record LinkedCppSuite(
   }
 
   private String test(Body test) {
-    String body =
-        Printer.EXACT.body(
-            catchStyle().isEmpty()
-                ? test.statements
-                : test.statements.stream().map(it -> CatchChecks.of(it, test.alone)).toList());
+    String body = test.statements;
     if (framework.isEmpty()) {
       return "static void test_%s() {\n%s}\n".formatted(test.id, body);
     }
@@ -177,7 +174,7 @@ public record LinkedCppSuite(
                 .formatted(Confinement.command(false), command.replace("*/", "*''/"), unit));
     out.append(includes).append(PROCESSES).append('\n').append(stubs()).append(support);
     runs.forEach(
-        it -> out.append("static void finding_%s() {\n%s}\n\n".formatted(it.id, it.plainText())));
+        it -> out.append("static void finding_%s() {\n%s}\n\n".formatted(it.id, it.statements)));
     out.append(CppSuite.resource("findings.cpp")).append("\nint main() {\n");
     for (int i = 0; i < runs.size(); i++) {
       out.append(

@@ -37,9 +37,9 @@ public record SampleData(String path, List<Edit> edits) {
           new Edit(
               number(parts.get(i)),
               number(parts.get(i + 1)),
-              LibraryTest.contents(parts.get(i + 2))));
+              LibraryCalls.contents(parts.get(i + 2))));
     }
-    return Optional.of(new SampleData(LibraryTest.contents(parts.getFirst()), edits));
+    return Optional.of(new SampleData(LibraryCalls.contents(parts.getFirst()), edits));
   }
 
   private static long number(ScenarioValue value) {
@@ -65,7 +65,7 @@ public record SampleData(String path, List<Edit> edits) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "struct farkas_data %s = farkas_read_sample(%s);"
-            .formatted(variable, ValueText.string(LibraryTest.asBytes(path))));
+            .formatted(variable, ValueText.string(LibraryCalls.asBytes(path))));
     edits.forEach(
         it ->
             lines.add(

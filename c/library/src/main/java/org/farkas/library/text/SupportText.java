@@ -7,7 +7,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
-import org.farkas.base.text.CLexer;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiOperation.Purpose;
 import org.farkas.library.api.ApiParameter;
@@ -66,7 +65,7 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
       #define abort farkas_unusable
       """;
 
-  private static String part(String name, boolean needed) {
+  static String part(String name, boolean needed) {
     return needed ? Resources.text(SupportText.class, name + ".c") + "\n" : "";
   }
 
@@ -93,13 +92,22 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
         || api.fakes().stream().anyMatch(it -> it.name().equals(stub));
   }
 
-  /** The definitions for the statements of some tests. */
-  public String forSuite(List<String> bodies) {
-    Set<String> words =
-        bodies.stream().flatMap(it -> CLexer.words(it).stream()).collect(Collectors.toSet());
+  /** The definitions for some rows. */
+  public String forRows(RowSheet sheet, boolean checksLeaks) {
+    Set<String> words = sheet.words();
+    String rare = RowHelpers.withoutInline(RowHelpers.rare(words));
+    String check =
+        RowHelpers.part("check.c")
+            .replace("RESETS", String.join("\n    ", resets()))
+            .replace("!CHECKS_LEAKS", checksLeaks ? "0" : "1");
+    return RowHelpers.withoutInline(RowHelpers.common(false)) + forCalls(words) + check + rare + sheet.support();
+  }
+
+  /** The definitions for statements with some words. */
+  public String forCalls(Set<String> words) {
     boolean readsSamples = words.contains("farkas_read_sample");
-    boolean checksFiles = words.contains("expect_file") || words.contains("expect_long_file");
-    return part("items", api.has(Role.ANY) || !api.fakes().isEmpty())
+    boolean checksFiles = words.contains("show_file");
+    return part("items", api.has(Role.ANY) || !api.fakes().isEmpty() || words.contains("farkas_item_number"))
         + part("allocations", api.operation("farkas_fail_allocation").isPresent())
         + part("streams", api.has(Role.STREAM))
         + shared(false, words::contains)
@@ -109,7 +117,7 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
             .collect(Collectors.joining())
         + part("tolerated", words.contains("farkas_tolerates"))
         + part("folder", words.contains("farkas_use_folder") || readsSamples)
-            .replace("PROJECT_PATH", ValueText.string(LibraryTest.asBytes(project)))
+            .replace("PROJECT_PATH", ValueText.string(LibraryCalls.asBytes(project)))
         + part("files", words.contains("farkas_new_file") || words.contains("farkas_write_file"))
         + part("contents", readsSamples || checksFiles)
         + part("samples", readsSamples)
@@ -192,7 +200,7 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
       case PROGRAM ->
           "farkas_out->number = (farkas_mutating && %1$s%2$s ? %1$s%2$s : %2$s)(farkas_in[0].number, farkas_in[1].pointer, farkas_in[2].pointer);"
               .formatted(MUTATED, "farkas_other_main");
-      case CALL, FIXTURE, FREE, FEED, FAIL_ALLOCATION, FAIL_CALLBACK ->
+      case CALL, FIXTURE, FREE, FEED, VIEW, FAIL_ALLOCATION, FAIL_CALLBACK ->
           api.macros().containsKey(operation.name()) ? expansion(operation) : call(operation);
     };
   }

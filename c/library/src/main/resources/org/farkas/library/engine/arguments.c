@@ -13,7 +13,7 @@
 #include "thunks.h"
 
 enum {
-  STREAM_BYTES = 1024, /* TestStatements.java has the same size. */
+  STREAM_BYTES = 1024, /* CStatements.java has the same size. */
   MIN_ARRAY_ELEMENTS = 16, /* A cell that has turned out to be an array gets this many. */
 };
 
@@ -264,7 +264,7 @@ void make_arguments(struct step *step) {
       call.values[k].number = argument->value;
     }
     if (observer.current && call.passed[k] && argument->mode == VALUE) {
-      observe_object(call.passed[k], 1);
+      note_contents(call.passed[k]);
     }
   }
 }

@@ -39,6 +39,9 @@ typedef struct {
   int size;
 } text;
 
+/* A library has at most so many slots. */
+enum { MAX_SLOTS = 1 << 22 };
+
 enum exit_code { EXIT_NO_RESOURCES = 3, EXIT_BAD_INPUT = 4, EXIT_FAULT_OUTSIDE_RUN = 5 };
 
 /* The descriptor for the messages that Java reads. */

@@ -93,7 +93,7 @@ int add_producer(struct scenario *scenario, int at, struct step *user, int k, in
       int is_entry = n == each->count && is_table_entry(operation_of(user), needed, made);
       if (!(is_entry || is_a(made->type, needed->type))
           || !takes_type(operation_of(user), needed, made) || !is_usable(each, needed)
-          || each->purpose == ARRAY) {
+          || each->purpose == ARRAY || each->purpose == VIEW) {
         continue;
       }
       if (n < each->count && made->role != VARIABLE && !made->initialises) {

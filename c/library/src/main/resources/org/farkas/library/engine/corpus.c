@@ -11,10 +11,10 @@
 #include "run.h"
 #include "samples.h"
 #include "scenario.h"
-#include "selection.h"
 #include "shared.h"
 #include "stability.h"
 #include "tolerance.h"
+#include "trimming.h"
 #include "values.h"
 #include "versions.h"
 #include "workers.h"
@@ -23,7 +23,6 @@
 enum {
   STEP_COST = 20,
   LOOP_COST = 30,
-  UNCHECKED_LOOP_COST = 100, /* Its test may have no check at all, and would then be lost. */
   ODDITY_COST = 300,
   FAILED_CALL_COST = 40,
   PADDED_INPUT_COST = 40,
@@ -49,10 +48,7 @@ enum {
   MINOR_ENTRY_FACTOR = 4,
   CHANGE_FACTOR = 8, /* An entry that reaches changed code gets so many times the work. */
   MAX_REFUSALS = 16, /* Each refusal up to this number halves the chance of another try. */
-  SHRINK_PICKS = 20, /* Shrinking a new entry may take the work of so many picks. */
-  SHRUNK_LITERALS = 40, /* The first so many literals of a structure get small numbers. */
-  SHORT_DATA = 24, /* Only longer data is shrunk during the search. */
-  DATA_FRACTION = 6, /* Its smallest removed part is this fraction. */
+  TRIM_PICKS = 20, /* Trimming a new entry may take the work of so many picks. */
 };
 
 struct corpus corpus;
@@ -77,7 +73,7 @@ int is_wanted(int goal) {
 
 int cost_of(const struct scenario *scenario) {
   int cost = ODDITY_COST * run.oddities + FAILED_CALL_COST * run.failures + run.work / WORK_PER_COST
-             + TOLERATED_COST * (passed.count > 0) + UNCHECKED_LOOP_COST * run.unchecked_loops;
+             + TOLERATED_COST * (passed.count > 0);
   for (const struct step *step = scenario->steps, *end = step + body_size(scenario); step < end;
        step++) {
     cost += STEP_COST + (step->times > 1) * LOOP_COST + injects_failure(step) * FAILURE_COST;
@@ -266,20 +262,7 @@ int consider(struct scenario *scenario) {
   for (int i = 0; i < corpus.needed_count; i++) {
     corpus.refusals[feature_of(corpus.needed[i] / BUCKETS)]++;
   }
-  start_shrinking(has_features, SHRINK_PICKS * WORK_PER_PICK);
-  shrink_steps(scenario);
-  for (int i = 0; i < scenario->count; i++) {
-    /* Later scenarios inherit the first valid configurations. */
-    if (operation_of(&scenario->steps[i])->purpose == LITERAL
-        && operation_of(&scenario->steps[i])->admitted < SHRUNK_LITERALS) {
-      shrink_numbers(scenario, i);
-    }
-    FOR_PARAMETERS(&scenario->steps[i]) {
-      if (has_bytes(&scenario->steps[i], k) && scenario->steps[i].arguments[k].size > SHORT_DATA) {
-        shrink_data(scenario, i, k, DATA_FRACTION);
-      }
-    }
-  }
+  trim(scenario, has_features, TRIM_PICKS * WORK_PER_PICK);
   execute(scenario, QUICK);
   cost = cost_of(scenario);
   if (!add_releases(scenario)) {

@@ -32,10 +32,16 @@ static struct {
   long empty_file; /* It answers for a standard stream that has no file. */
 } descriptors;
 
+int input_descriptor;
+int signal_descriptor;
+
 void prepare_descriptors(void) {
   output_descriptor = SYSTEM_CALL(fcntl, STDOUT_FILENO, F_DUPFD, FIRST_OWN_DESCRIPTOR);
   long empty = SYSTEM_CALL(memfd_create, (long)"empty");
   descriptors.empty_file = SYSTEM_CALL(fcntl, empty, F_DUPFD, FIRST_OWN_DESCRIPTOR);
+  input_descriptor = SYSTEM_CALL(fcntl, STDIN_FILENO, F_DUPFD, FIRST_OWN_DESCRIPTOR);
+  signal_descriptor = SYSTEM_CALL(fcntl, STDERR_FILENO, F_DUPFD, FIRST_OWN_DESCRIPTOR);
+  SYSTEM_CALL(dup3, empty, STDIN_FILENO);
   SYSTEM_CALL(close, empty);
 }
 

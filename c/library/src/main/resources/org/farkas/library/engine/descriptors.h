@@ -39,4 +39,10 @@ long redirect_stream(int descriptor, int stream);
 
 void reset_descriptors(void);
 
+/* Java writes its commands to this descriptor. The library has an empty standard input. */
+extern int input_descriptor;
+
+/* The engine says here that an answer is complete. */
+extern int signal_descriptor;
+
 #endif

@@ -1,10 +1,11 @@
 /*
- * The native search of a library. It reads the interface and the seeds from standard input, and
- * prints one line of JSON for each test and fault. See docs/internals/library-search.md.
+ * The native search of a library. It reads the interface and then commands from standard input, and
+ * answers with lines of JSON. See docs/internals/library-search.md.
  */
 #include <time.h>
 
 #include "base.h"
+#include "batches.h"
 #include "corpus.h"
 #include "descriptors.h"
 #include "faults.h"
@@ -19,25 +20,31 @@
 #include "random.h"
 #include "run.h"
 #include "search.h"
-#include "selection.h"
 #include "shared.h"
 #include "streams.h"
 #include "switches.h"
 #include "system_state.h"
 #include "versions.h"
+#include "views.h"
 #include "workers.h"
+
+/* EngineProtocol.Command explains these. */
+#define COMMANDS(X) X(VIEWS) X(SEARCH) X(RUN) X(STRENGTHEN)
+#define AS_COMMAND(name) DO_##name,
+
+enum command { COMMANDS(AS_COMMAND) };
 
 /* The statistics fit into this many bytes. */
 enum { STATISTICS_BYTES = 512 };
 
 static void prepare(void) {
   prepare_shared();
+  prepare_descriptors();
   read_input();
   random_state = settings.seed;
   prepare_feedback();
   prepare_corpus();
   prepare_losses();
-  prepare_descriptors();
   prepare_streams();
   /* No result may depend on the variables or the time zone of this machine. */
   clearenv();
@@ -47,16 +54,6 @@ static void prepare(void) {
   save_initial_state();
   prepare_switches();
   prepare_items();
-  /* The first reading starts the clock. */
-  now_millis();
-}
-
-static void find_differences(void) {
-  char statistics[STATISTICS_BYTES];
-  on_all_workers(search_differences);
-  snprintf(statistics, sizeof statistics, "%ld comparisons and %d entries in %ld ms",
-           shared->comparisons, shared->entry_count, now_millis());
-  print_summary(statistics);
 }
 
 static int reached_slots(void) {
@@ -67,30 +64,51 @@ static int reached_slots(void) {
   return count;
 }
 
-static void find_tests(void) {
-  char statistics[STATISTICS_BYTES];
-  int restarts = on_all_workers(search);
-  long searched = now_millis();
-  restarts += select_tests(searched);
-  long selected = now_millis();
-  restarts += kill_mutants(selected);
-  snprintf(statistics, sizeof statistics,
-           "%d of %d slots; %ld runs (%ld faulted, %ld leaked, %ld unstable) and %d entries in %ld "
-           "ms; %d tests in %ld ms; %d for mutants in %ld ms; %d restarts",
+static void run_search(const struct json *command, char *statistics) {
+  read_settings(json_member(command, "settings"));
+  shared->last_gain = 0;
+  shared->moment_count = 0;
+  shared->is_unfinished = 0;
+  shared->next_run = 0;
+  int restarts = on_all_workers(settings.compares ? search_differences : search);
+  print_corpus();
+  snprintf(statistics, STATISTICS_BYTES,
+           "%d of %d slots; %ld runs (%ld faulted, %ld leaked, %ld unstable), %ld comparisons and "
+           "%d entries in %ld ms; %d restarts",
            reached_slots(), library.slot_count, shared->runs, shared->failed_runs, shared->leaking,
-           shared->unstable, shared->entry_count, searched, test_count, selected - searched,
-           shared->killer_count, now_millis() - selected, restarts);
-  print_summary(statistics);
+           shared->unstable, shared->comparisons, shared->entry_count, now_millis(), restarts);
+}
+
+static void obey(const struct json *command) {
+  static const char *const names[] = {COMMANDS(AS_NAME)};
+  char statistics[STATISTICS_BYTES] = "";
+  start_clock();
+  shared->started_runs = 0;
+  switch (json_choice(command, "command", names, COUNT(names))) {
+    case DO_VIEWS:
+      read_views(command);
+      break;
+    case DO_SEARCH:
+      run_search(command, statistics);
+      break;
+    case DO_RUN:
+      run_batch(command);
+      break;
+    default:
+      search_killers(json_number(command, "millis"), json_number(command, "most"));
+      print_mutants();
+  }
+  print_end(statistics);
 }
 
 EXPORTED int main(void) {
   prepare();
-  if (settings.search_millis == 0) {
-    on_all_workers(replay);
-  } else if (settings.compares) {
-    find_differences();
-  } else {
-    find_tests();
+  print_end("");
+  for (char *line; (line = json_read_line(input_descriptor));) {
+    struct json *command = json_parse(line);
+    obey(command);
+    json_free(command);
+    free(line);
   }
   /* The destructors of the library must not run. */
   _exit(0);

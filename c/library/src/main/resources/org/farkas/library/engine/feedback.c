@@ -22,7 +22,6 @@ struct feedback feedback = {.work_limit = MAX_WORK};
 void prepare_feedback(void) {
   feedback.counts = calloc(library.goal_count, sizeof *feedback.counts);
   feedback.touched = calloc(library.goal_count, sizeof *feedback.touched);
-  feedback.first_steps = calloc(library.goal_count, 1);
   feedback.in_call = calloc(library.slot_count, sizeof *feedback.in_call);
 }
 

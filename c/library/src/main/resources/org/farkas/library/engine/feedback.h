@@ -1,7 +1,7 @@
 /*
  * What the instrumented library tells the search. A goal is a slot, or a note such as "this output
- * is not empty". A feature is a goal with the magnitude of its count. Details are goals that get
- * only a few more tests: loops, and comparisons of equal numbers.
+ * is not empty". A feature is a goal with the magnitude of its count. Details are goals that only
+ * steer the search: loops, and comparisons of equal numbers.
  */
 #ifndef FARKAS_FEEDBACK_H
 #define FARKAS_FEEDBACK_H
@@ -26,7 +26,6 @@ struct run {
   int oddities; /* It counts the arguments that are probably a misuse. */
   int failures; /* It counts the calls that have reported an error. */
   int reuses; /* It counts the live objects and set variables that calls have filled again. */
-  int unchecked_loops; /* It counts the repeated calls whose results differ, and get no check. */
   long work;
   long granted_work; /* Its limit of work is higher by this much. */
   uint64_t path; /* This is a hash of its slots in order. */
@@ -47,7 +46,6 @@ struct slot_visits {
 struct feedback {
   unsigned *counts; /* It tells for each goal how often the run has reached it. */
   int *touched; /* It lists the goals that the run has reached. */
-  byte *first_steps; /* It tells for each goal which step has reached it first. */
   struct slot_visits *in_call;
   int notes_wanted;
   int current_operation;
@@ -72,7 +70,6 @@ void farkas_note(long subject);
 static inline void hit(unsigned goal) {
   if (feedback.counts[goal]++ == 0) {
     feedback.touched[run.touched_count++] = goal;
-    feedback.first_steps[goal] = run.step;
   }
 }
 

@@ -212,28 +212,16 @@ void note_written_files(void) {
   files.may_have_changed = 1;
 }
 
-static int is_readable_text(text contents) {
-  for (int i = 0; i < contents.size; i++) {
-    if (contents.bytes[i] < '\t') {
-      return 0;
-    }
-  }
-  return 1;
+void observe_file(int id, const char *name, text start, long size, uint32_t sum) {
+  struct shown before = showing.shown;
+  start_showing();
+  show_bytes(start.bytes, start.size);
+  showing.shown.sum += hash((const byte *)name, strlen(name)) + (size << 32 | sum);
+  observe(id, FILE_PART, SHOWS_FILE, name);
+  showing.shown = before;
 }
 
-void observe_file(int id, int index, const char *name, text start, long size, uint32_t sum) {
-  byte both[MAX_TEXT];
-  int length = strlen(name) + 1;
-  memcpy(both, name, length);
-  if (size <= MAX_BYTES || (size <= MAX_TEXT - length && is_readable_text(start))) {
-    memcpy(both + length, start.bytes, size);
-    observe(id, FILE_PART, index, HAS_FILE, 0, both, length + size);
-  } else {
-    observe(id, FILE_PART, index, HAS_LONG_FILE, size << 32 | sum, both, length);
-  }
-}
-
-static void read_and_observe(int id, int index, const char *name) {
+static void read_and_observe(int id, const char *name) {
   static byte block[BLOCK_BYTES];
   byte start[MAX_TEXT];
   long file = SYSTEM_CALL(openat, files.current, (long)name, O_RDONLY);
@@ -248,7 +236,7 @@ static void read_and_observe(int id, int index, const char *name) {
   SYSTEM_CALL(close, file);
   run.work += WORK_PER_FOLDER + total / WRITTEN_BYTES_PER_WORK;
   if (file >= 0 && take_note(name, total, sum)) {
-    observe_file(id, index, name, (text){start, MIN(total, MAX_TEXT)}, total, sum);
+    observe_file(id, name, (text){start, MIN(total, MAX_TEXT)}, total, sum);
   }
 }
 
@@ -277,7 +265,7 @@ void observe_files(int id) {
   }
   qsort(names, count, sizeof *names, by_name);
   for (int i = 0; i < count; i++) {
-    read_and_observe(id, i, names[i]);
+    read_and_observe(id, names[i]);
   }
 }
 

@@ -41,7 +41,7 @@ void note_written_files(void);
 void observe_files(int id);
 
 /* Observes the contents of one file. Only their start is given. */
-void observe_file(int id, int index, const char *name, text start, long size, uint32_t sum);
+void observe_file(int id, const char *name, text start, long size, uint32_t sum);
 
 /* Reverses the entries that getdents64() has returned, so that no test depends on their order. */
 void reverse_entries(byte *entries, long size);

@@ -1,9 +1,9 @@
 #include "input.h"
 
+#include "descriptors.h"
 #include "feedback.h"
 #include "json.h"
 #include "model.h"
-#include "output.h"
 #include "samples.h"
 #include "scenario.h"
 #include "shared.h"
@@ -18,7 +18,6 @@ static const char *const role_names[] = {ROLES(AS_NAME)};
 static const char *const domain_names[] = {DOMAINS(AS_NAME)};
 static const char *const purpose_names[] = {PURPOSES(AS_NAME)};
 static const char *const mode_names[] = {MODES(AS_NAME)};
-static const char *const part_names[] = {PARTS(AS_NAME)};
 
 /* Returns an array that must fit into a table of the engine. */
 static const struct json *limited_array(const struct json *object, const char *name, int limit) {
@@ -54,7 +53,7 @@ static const byte *read_flags(const struct json *array, int count) {
   return flags;
 }
 
-static void read_settings(const struct json *json) {
+void read_settings(const struct json *json) {
   settings = (struct settings){
       .seed = json_number(json, "seed"),
       .workers = json_number(json, "workers"),
@@ -96,14 +95,6 @@ static void read_type(struct type *type, const struct json *json) {
       .is_polymorphic = json_flag(json, "polymorphic"),
       .is_list = json_flag(json, "list"),
   };
-  JSON_EACH(each, limited_array(json, "fields", MAX_FIELDS)) {
-    type->fields[type->field_count++] = (struct field){
-        .role = READ_ENUM(each, "role", role_names),
-        .offset = json_number(each, "offset"),
-        .size = json_number(each, "size"),
-        .is_signed = json_flag(each, "signed"),
-    };
-  }
   const struct json *bases = json_array(json, "bases");
   type->bases = share(bases->count * sizeof *type->bases);
   JSON_EACH(each, bases) {
@@ -145,7 +136,6 @@ static void read_operation(struct operation *operation, const struct json *json)
   operation->sets_up = json_flag(json, "setsUp");
   operation->is_variadic = json_flag(json, "variadic");
   operation->further_count = json_number(json, "further");
-  operation->topics = json_number(json, "topics");
   JSON_EACH(each, limited_array(json, "parameters", MAX_PARAMETERS)) {
     read_parameter(&operation->parameters[operation->count++], each);
   }
@@ -155,36 +145,65 @@ static void read_operation(struct operation *operation, const struct json *json)
   }
 }
 
+/* Returns data that lasts as long as that of temporary(). A seed may be too long, and is cut. */
+static text read_briefly(const struct json *string) {
+  byte bytes[MAX_DATA];
+  struct json start = *string;
+  start.count = MIN(start.count, 2 * MAX_DATA);
+  int size = json_decode_bytes(&start, bytes);
+  return (text){temporary(bytes, size), size};
+}
+
 static void read_argument(struct argument *argument, const struct json *json) {
   const struct json *source = json_member(json, "source");
-  int is_result = READ_ENUM(source, "part", part_names) == RETURNED;
-  text contents = read_bytes(json_member(json, "bytes"));
+  text contents = read_briefly(json_member(json, "bytes"));
   *argument = (struct argument){
       .mode = READ_ENUM(json, "mode", mode_names),
       .counted = json_flag(json, "counted"),
       .from = json_number(source, "step"),
-      .part = is_result ? RESULT : json_number(source, "parameter"),
-      .size = MIN(contents.size, MAX_DATA),
+      .part = json_number(source, "part"),
+      .size = contents.size,
       .value = json_number(json, "value"),
       .bytes = contents.bytes,
       .sample = json_number(json, "sample") + 1,
   };
   JSON_EACH(each, limited_array(json, "edits", MAX_EDITS)) {
-    text added = read_bytes(json_member(each, "added"));
+    text added = read_briefly(json_member(each, "added"));
     add_edit(argument, json_number(each, "at"), json_number(each, "removed"), added.bytes,
              added.size);
   }
-  argument->bytes = memcpy(share(argument->size), argument->bytes, argument->size);
 }
 
 static void read_step(struct step *step, const struct json *json) {
   step->operation = json_number(json, "operation");
   step->times = json_number(json, "times");
+  step->id = json_number(json, "id");
+  step->releases = json_number(json, "releases");
+  step->quiet = json_flag(json, "quiet");
+  step->muted = json_number(json, "muted");
+  step->watched = json_number(json, "watched");
   int k = 0;
   JSON_EACH(each, limited_array(json, "arguments", operation_of(step)->count)) {
     read_argument(&step->arguments[k], each);
-    parameter_of(step, k)->is_path |= step->arguments[k].mode == IN_FILE;
     k++;
+  }
+}
+
+void read_scenario(struct scenario *scenario, const struct json *steps) {
+  scenario->count = 0;
+  JSON_EACH(each, steps) {
+    if (scenario->count < MAX_STEPS) {
+      read_step(&scenario->steps[scenario->count++], each);
+    }
+  }
+}
+
+static void read_seed_step(struct step *step, const struct json *json) {
+  read_step(step, json);
+  FOR_PARAMETERS(step) {
+    struct argument *each = &step->arguments[k];
+    each->bytes = memcpy(share(each->size), each->bytes, each->size);
+    parameter_of(step, k)->is_path |= each->mode == IN_FILE;
   }
 }
 
@@ -197,7 +216,7 @@ static void read_seeds(const struct json *array) {
   seeds.starts = share((array->count + 1) * sizeof *seeds.starts);
   JSON_EACH(seed, array) {
     JSON_EACH(each, json_array(seed, "steps")) {
-      read_step(&seeds.steps[seeds.step_count++], each);
+      read_seed_step(&seeds.steps[seeds.step_count++], each);
     }
     seeds.starts[++seeds.count] = seeds.step_count;
   }
@@ -223,7 +242,10 @@ static void read_tolerance(const struct json *array) {
 }
 
 void read_input(void) {
-  char *source = json_read_all(stdin);
+  char *source = json_read_line(input_descriptor);
+  if (!source) {
+    stop(EXIT_BAD_INPUT, "the input has no line");
+  }
   struct json *request = json_parse(source);
   read_settings(json_member(request, "settings"));
   read_goals(request);

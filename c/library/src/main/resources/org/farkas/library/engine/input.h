@@ -3,6 +3,7 @@
 #define FARKAS_INPUT_H
 
 #include "base.h"
+#include "json.h"
 #include "scenario.h"
 
 /* The search starts from what the tests and examples of the project contain. */
@@ -23,5 +24,11 @@ extern struct seeds seeds;
 
 /* Fills the settings, the model of the library and the seeds. */
 void read_input(void);
+
+/* Each search has its own times. */
+void read_settings(const struct json *json);
+
+/* Reads the steps of a row. Their data lasts as long as that of temporary(). */
+void read_scenario(struct scenario *scenario, const struct json *steps);
 
 #endif

@@ -32,13 +32,19 @@ static char *reserve(struct json_writer *writer, size_t size) {
   return writer->buffer + writer->size;
 }
 
-char *json_read_all(FILE *stream) {
+/* A pipe holds this many bytes. */
+enum { READ_BYTES = 1 << 16 };
+
+char *json_read_line(int descriptor) {
   struct json_writer all = {0};
-  size_t size;
   do {
-    size = fread(reserve(&all, FIRST_CAPACITY), 1, FIRST_CAPACITY, stream);
+    ssize_t size = read(descriptor, reserve(&all, READ_BYTES), READ_BYTES);
+    if (size <= 0) {
+      free(all.buffer);
+      return NULL;
+    }
     all.size += size;
-  } while (size > 0);
+  } while (all.buffer[all.size - 1] != '\n');
   all.buffer[all.size] = 0;
   return all.buffer;
 }

@@ -31,8 +31,11 @@ struct json_writer {
 #define JSON_EACH(each, array) \
   for (const struct json *each = (array)->first; each; each = each->next)
 
-/* Reads a stream to its end. The caller frees the text. */
-char *json_read_all(FILE *stream);
+/*
+ * Reads a line, after which the writer must wait for an answer. Returns NULL at the end of the
+ * input. The caller frees the text.
+ */
+char *json_read_line(int descriptor);
 
 /* Parses a text in linear time. It changes the text, and the result points into it. */
 struct json *json_parse(char *source);

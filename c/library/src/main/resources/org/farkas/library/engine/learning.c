@@ -41,9 +41,6 @@ void learn_from_success(const struct entry *entry) {
       operation->builds |= each->id == step->id && each->state != EMPTY && *each->variable
                            && library.types[each->type].is_state;
     }
-    if (!effects[i].failed && entry->cost < FAILURE_COST) {
-      operation->callers[operation->callers[0] ? below(KEPT_CALLS) : 0] = entry;
-    }
     if (!effects[i].failed && !has_null) {
       operation->successes[operation->successes[0] ? below(KEPT_CALLS) : 0] = step;
     }
@@ -60,10 +57,9 @@ void learn_from_success(const struct entry *entry) {
   /* What one function writes, another may read. */
   for (struct observation *each = observer.current->all;
        each < observer.current->all + observer.current->count; each++) {
-    if (each->kind >= IS_TEXT && each->kind <= HAS_CHECKSUM && each->field == WHOLE
-        && each->size >= MIN_OUTPUT_BYTES && each->size <= MAX_TEXT) {
-      text *output = share(sizeof *output + each->size);
-      *output = (text){memcpy(output + 1, each->bytes, each->size), each->size};
+    if (each->is_data && each->shown.size >= MIN_OUTPUT_BYTES && each->shown.size <= MAX_TEXT) {
+      text *output = share(sizeof *output + each->shown.size);
+      *output = (text){memcpy(output + 1, each->bytes, each->shown.size), each->shown.size};
       shared->outputs[NEXT(shared->output_count) % COUNT(shared->outputs)] = output;
     }
   }

@@ -12,7 +12,6 @@
 #include "thunks.h"
 
 enum {
-  MAX_SLOTS = 1 << 22,
   LINE_BYTES = 2048,
   LINE_RESERVE = 32, /* One more slot always fits into this many bytes. */
   CLEARED_STACK_BYTES = 256 << 10,

@@ -8,7 +8,6 @@ enum {
   MAX_PARAMETERS = 40, /* ApiOperation.java has the same limit, and the next one. */
   MAX_LISTED = 8, /* A step lists at most so many elements or words. */
   RESULT = MAX_PARAMETERS, /* The result is stored as the parameter with this index. */
-  MAX_FIELDS = 16,
   KEPT_CALLS = 8, /* An operation remembers this many of its successful calls. */
   BOUND_VOTES = 3, /* A number counts as the length of a buffer after this many confirmations. */
 };
@@ -41,6 +40,7 @@ enum {
   X(FIXTURE) \
   X(FREE) \
   X(FEED) \
+  X(VIEW) \
   X(FAIL_ALLOCATION) \
   X(FAIL_CALLBACK)
 // clang-format on
@@ -56,13 +56,6 @@ enum mode { MODES(AS_CONSTANT) };
 /* Every library has these types first. */
 enum { TEXT_TYPE, BYTES_TYPE, VOID_TYPE };
 
-struct field {
-  int role;
-  int offset;
-  int size;
-  int is_signed;
-};
-
 struct type {
   int size;
   int is_data;
@@ -74,8 +67,7 @@ struct type {
   int is_polymorphic;
   int is_list; /* It is a pointer, so its objects are arrays of pointers. */
   struct operation *array; /* This makes arrays of it. It may be NULL. */
-  int field_count;
-  struct field fields[MAX_FIELDS];
+  int view;
   int base_count;
   int *bases;
   /* The search learns the rest from runs. */
@@ -125,7 +117,7 @@ struct operation {
   int is_variadic;
   int further_count; /* So many of its arguments are variable ones. */
   int count;
-  uint64_t topics; /* Each word of its name but the first has a bit. */
+  int view; /* Unless it is NO_VIEW, it shows the result in place of the view of its type. */
   /* These count the examined and the printed mismatches of values and of faults. */
   unsigned comparisons[2];
   unsigned differences[2];
@@ -135,22 +127,13 @@ struct operation {
   int *uses;
   /* The search learns the rest from runs. */
   unsigned builds;
-  unsigned hides_effect;
-  unsigned shows_effect;
-  unsigned has_example;
   unsigned admitted;
   unsigned changes;
-  unsigned observations;
-  unsigned best_observations;
-  unsigned is_needed; /* A test fails without its call. */
-  unsigned is_drafted; /* A worker is looking for such a test. */
-  unsigned sees_changes; /* It has shown what another call has done. */
   unsigned writes_texts; /* The library has changed a string in such an array. */
   /* Most of its lost calls have the loss with this number. */
   int loss;
   int loss_votes;
   const struct step *successes[KEPT_CALLS];
-  const struct entry *callers[KEPT_CALLS];
 };
 
 struct library {

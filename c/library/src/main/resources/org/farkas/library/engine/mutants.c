@@ -3,6 +3,7 @@
 #include "corpus.h"
 #include "feedback.h"
 #include "heap.h"
+#include "language.h"
 #include "leaks.h"
 #include "model.h"
 #include "mutator.h"
@@ -13,19 +14,17 @@
 #include "release.h"
 #include "run.h"
 #include "scenario.h"
-#include "selection.h"
 #include "shared.h"
 #include "stability.h"
-#include "success.h"
 #include "switches.h"
+#include "trimming.h"
 #include "workers.h"
 
 enum {
-  MAX_VICTIMS = 6, /* One new test is shrunk for at most this many mutants. */
+  MAX_VICTIMS = 6, /* One new test is trimmed for at most this many mutants. */
   MAX_KILLER_COST = 900,
-  EXTRA_KILLERS = 60, /* There may be half as many new tests as chosen ones, and this many more. */
   TRIES_PER_WITNESS = 12,
-  SHRINK_PICKS = 12, /* Shrinking a new test may take the work of so many picks. */
+  TRIM_PICKS = 12, /* Trimming a new test may take the work of so many picks. */
   SURVIVOR_TRIES = 2000,
   SURVIVOR_CANDIDATES = 3,
   SWITCH_SLOWDOWN = 8, /* The switches multiply the work of a run by at most this. */
@@ -40,47 +39,29 @@ enum {
 /* This is the work of the run that has made the expected observations. */
 static long expected_work;
 
-/* The current scenario kills these mutants. The step reaches the first of them. */
+/* The current scenario kills these mutants. */
 static int victims[MAX_VICTIMS];
 static int victim_count;
-static int victim_step;
 
-/* A shrunk scenario may have this many failed calls and oddities. */
+/* A trimmed scenario may have this many failed calls and oddities. */
 static int allowed_flaws;
 
 /* A mutant is tried less often after this many scenarios have reached it in the same way. */
 static int persistence = FIRST_PERSISTENCE;
-static long strengthen_start;
+static long limit_millis;
+static int most_killers;
 
-void append_observer(struct scenario *scenario) {
-  struct step step;
-  for (int tries = execute(scenario, QUICK) && pool.count ? 2 * library.operation_count : 0;
-       tries > 0; tries--) {
-    struct object *object = &pool.objects[below(pool.count)];
-    if (is_subject(object)
-        && make_observer(scenario, &library.operations[below(library.operation_count)], object,
-                         &step)) {
-      insert_step(scenario, scenario->count, &step);
-      return;
-    }
-  }
+void limit_mutants(long millis) {
+  limit_millis = millis;
 }
 
-/*
- * Under a deadline, a search that has stalled early leaves the rest to the searches of the files.
- */
-static long strengthen_millis(void) {
-  long left = usable_millis(test_count + shared->killer_count) - strengthen_start;
-  if (settings.millis_per_test) {
-    left = MIN(left, strengthen_start * 3 / 5);
-  }
-  return MIN(settings.strengthen_millis, MAX(left, settings.strengthen_millis / 8));
+void pace_mutants(int is_late) {
+  persistence = is_late ? MAX(persistence / 2, 1) : MIN(persistence + 1, MAX_PERSISTENCE);
 }
 
 /* One slow scenario may reach thousands of mutants, so the clock is read between them too. */
 static int is_out_of_time(void) {
-  return worker.unshared_work > WORK_PER_PICK
-         && now_millis() - strengthen_start > strengthen_millis();
+  return worker.unshared_work > WORK_PER_PICK && now_millis() > limit_millis;
 }
 
 static int run_mutant(const struct scenario *scenario, int number) {
@@ -113,14 +94,19 @@ static int reach_mutants(const struct scenario *scenario, int checked) {
     expect_last_run();
   }
   expected_work = run.work;
-  return shows_expected();
+  return !missed_observation();
 }
 
 static int kills(const struct scenario *scenario, int number, int checks_leaks) {
   switches.mutants[number].is_running = 1;
   int passes = run_mutant(scenario, number);
   switches.mutants[number].is_running = 0;
-  return fails_expected(passes, checks_leaks);
+  if (passes) {
+    return missed_observation() || (language.suite_checks_leaks && checks_leaks && leaked_blocks());
+  }
+  /* Without sanitizers, a suite may not notice an invalid access. */
+  return run.fault != OUT_OF_BOUNDS && run.fault != USE_AFTER_FREE && run.fault != BEYOND_ARGUMENT
+         && run.fault != UNDEFINED && run.fault != PASSED;
 }
 
 static int is_worth_a_try(int number) {
@@ -154,22 +140,29 @@ static void take_witness(int number, struct entry *entry) {
   switches.mutants[number].is_near = is_near(number);
 }
 
-/* Runs the mutants that a test reaches. Its last run has its checks. */
-static void challenge(const struct scenario *scenario, struct entry *entry) {
+int challenge(struct scenario *scenario, struct kills *killed) {
   int checks_leaks = !keeps_blocks();
+  int cost = cost_of(scenario);
+  struct entry *entry = 0;
+  *killed = (struct kills){0, switches.killed};
   if (!reach_mutants(scenario, 1)) {
-    return;
+    return 0;
   }
   for (int i = 0; i < switches.reached_count && !is_out_of_time(); i++) {
-    struct mutant *each = &switches.mutants[switches.reached[i]];
-    if (each->is_killed || !is_worth_a_try(switches.reached[i])) {
+    int number = switches.reached[i];
+    if (switches.mutants[number].is_killed || !is_worth_a_try(number)) {
       continue;
     }
-    if (is_better_witness(switches.reached[i], entry->cost)) {
-      take_witness(switches.reached[i], entry);
+    if (kills(scenario, number, checks_leaks)) {
+      switches.mutants[number].is_killed = 1;
+      killed->mutants[killed->count++] = number;
+    } else if (is_better_witness(number, cost) && shared->used < ARENA_BYTES / 8 * 7) {
+      entry = entry ?: pack(scenario);
+      entry->cost = cost;
+      take_witness(number, entry);
     }
-    each->is_killed |= kills(scenario, switches.reached[i], checks_leaks);
   }
+  return killed->count > 0;
 }
 
 static int kills_victims(struct scenario *scenario) {
@@ -195,9 +188,6 @@ static int confirm_victims(struct scenario *scenario) {
     if (switches.mutants[victims[i]].is_killed || !kills(scenario, victims[i], 0)) {
       continue;
     }
-    if (count == 0) {
-      victim_step = switches.first_step;
-    }
     victims[count++] = victims[i];
   }
   victim_count = count;
@@ -212,19 +202,20 @@ static void add_killer(struct scenario *scenario) {
   if (!confirm_victims(scenario)) {
     return;
   }
-  start_shrinking(kills_victims, SHRINK_PICKS * WORK_PER_PICK);
-  shrink_all(scenario);
+  trim(scenario, kills_victims, TRIM_PICKS * WORK_PER_PICK);
   if (!ignores_addresses(scenario) || !confirm_victims(scenario) || !is_stable(scenario)) {
     return;
   }
   for (int i = 0; i < victim_count; i++) {
     switches.mutants[victims[i]].is_killed = 1;
   }
-  print_test(scenario, MIN(victim_step, scenario->count - 1),
-             first_free_order() + NEXT(shared->killer_count), 0);
-  struct entry *entry = pack(scenario);
-  entry->cost = cost_of(scenario);
-  challenge(scenario, entry);
+  struct kills killed;
+  challenge(scenario, &killed);
+  memcpy(killed.mutants + killed.count, victims, victim_count * sizeof *victims);
+  killed.count += victim_count;
+  if (execute(scenario, FIRST)) {
+    print_row(scenario, NEXT(shared->killer_count), &killed);
+  }
   shared->last_gain = now_millis();
 }
 
@@ -293,47 +284,21 @@ static void vary(struct entry *entry) {
     if (i > 0 && one_in(3)) {
       cross(&child, child.count);
     }
-    if (one_in(2)) {
-      append_observer(&child);
-    }
     try_killer(&child);
-  }
-}
-
-static void challenge_tests(void) {
-  static struct scenario scenario;
-  for (int next; (next = NEXT(shared->next_challenger)) < test_count;) {
-    long spent = now_millis() - strengthen_start;
-    if (spent > strengthen_millis()) {
-      return;
-    }
-    /* The tests have half of the time. */
-    persistence = 2 * spent * test_count > strengthen_millis() * (next + 8)
-                      ? MAX(persistence / 2, 1)
-                      : MIN(persistence + 1, MAX_PERSISTENCE);
-    struct entry *test = polished_test(next);
-    if (!test) {
-      continue;
-    }
-    unpack(&scenario, test);
-    if (is_stable(&scenario)) {
-      challenge(&scenario, test);
-    }
   }
 }
 
 static void strengthen(void) {
   static struct scenario scenario;
   pid_t parent = getppid();
-  challenge_tests();
   shared->last_gain = now_millis();
   for (persistence = SEARCH_PERSISTENCE;
        getppid() == parent && shared->entry_count
-       && shared->killer_count < test_count / 2 + EXTRA_KILLERS;) {
+       && shared->killer_count < most_killers;) {
     long now = now_millis();
     struct mutant *survivor = pick_survivor();
-    if (!survivor || now - strengthen_start >= strengthen_millis()
-        || now - shared->last_gain > settings.strengthen_millis / 4) {
+    if (!survivor || now >= limit_millis
+        || now - shared->last_gain > limit_millis / 3) {
       return;
     }
     survivor->turns++;
@@ -346,7 +311,8 @@ static void strengthen(void) {
   }
 }
 
-int kill_mutants(long start) {
-  strengthen_start = start;
-  return switches.mutant_count ? on_all_workers(strengthen) : 0;
+int search_killers(long millis, int most) {
+  limit_millis = millis;
+  most_killers = most;
+  return switches.mutant_count && millis > 0 ? on_all_workers(strengthen) : 0;
 }

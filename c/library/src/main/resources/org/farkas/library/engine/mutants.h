@@ -1,6 +1,6 @@
 /*
- * Runs scenarios on the mutants of the library, which a second copy of it holds. The chosen tests
- * run first. Then a search adds tests for the mutants that have survived them.
+ * Runs scenarios on the mutants of the library, which a second copy of it holds. A search looks for
+ * scenarios that kill the mutants which have survived the rows.
  */
 #ifndef FARKAS_MUTANTS_H
 #define FARKAS_MUTANTS_H
@@ -8,10 +8,22 @@
 #include "base.h"
 #include "scenario.h"
 
-/* Appends a call that may show the state of a random object. */
-void append_observer(struct scenario *scenario);
+/* A scenario is the first to kill these mutants. */
+struct kills {
+  int count;
+  int *mutants;
+};
 
-/* Runs this phase, which starts at the given time. Returns the number of restarts of workers. */
-int kill_mutants(long start);
+/* No mutant runs after this time. */
+void limit_mutants(long millis);
+
+/* Tries survivors less often if the work is behind its time, and else more often. */
+void pace_mutants(int is_late);
+
+/* Runs the living mutants that the last run reaches. Returns whether the scenario kills one. */
+int challenge(struct scenario *scenario, struct kills *kills);
+
+/* Prints up to so many new rows that kill survivors. Returns the number of restarts of workers. */
+int search_killers(long millis, int most);
 
 #endif

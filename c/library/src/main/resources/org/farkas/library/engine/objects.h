@@ -32,9 +32,9 @@ struct object {
   FILE *stream;
   void (*destructor)(void *); /* This ends the scope of an object of a class. */
   void *table; /* This is the virtual table that it had at first. */
-  int was_usable; /* It was alive before the end of the scope. */
+  int is_changed; /* A call may have changed it since it was made. */
   const struct parameter *parameter;
-  uint64_t seen[MAX_FIELDS]; /* These are hashes of what was last observed. */
+  uint64_t seen; /* This is a hash of what was last observed. */
 };
 
 struct pool {

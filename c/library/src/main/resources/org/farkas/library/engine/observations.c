@@ -1,190 +1,274 @@
 #include "observations.h"
 
+#include "arguments.h"
+#include "descriptors.h"
 #include "faults.h"
 #include "feedback.h"
+#include "files.h"
 #include "hash.h"
 #include "heap.h"
 #include "items.h"
 #include "language.h"
 #include "model.h"
-#include "objects.h"
-#include "scenario.h"
+#include "program.h"
 #include "shadow.h"
-#include "thunks.h"
 
-struct observer observer;
+/* Changes of a larger structure are only seen if a call takes it. */
+enum { MAX_HASHED_STRUCTURE = 4096 };
 
-int terminated_length(const byte *start) {
-  for (int i = 0; is_readable(start + i); i++) {
-    if (start[i] == 0) {
-      return i;
+struct observer observer = {.inspected_view = NO_VIEW};
+
+static const struct step *step_with(int id) {
+  const struct step *step = run.scenario->steps;
+  while (step->id != id && step < run.scenario->steps + run.scenario->count - 1) {
+    step++;
+  }
+  return step;
+}
+
+static int is_muted(int id, int part) {
+  return step_with(id)->muted >> part & 1;
+}
+
+struct observation *observe(int id, int part, enum show kind, const char *detail) {
+  if (is_muted(id, part) && kind != SHOWS_PRESENCE && kind != SHOWS_ABSENT) {
+    return 0;
+  }
+  if (observer.current->count == COUNT(observer.current->all)) {
+    fail(UNUSABLE, 0);
+  }
+  struct observation *each = &observer.current->all[observer.current->count++];
+  each->step = MIN(run.step, body_size(run.scenario));
+  each->id = id;
+  each->part = part;
+  each->is_data = 0;
+  each->kind = kind;
+  each->number = 0;
+  each->shown = showing.shown;
+  *(char *)mempcpy(each->detail, detail, strnlen(detail, MAX_DETAIL - 1)) = 0;
+  memcpy(each->bytes, showing.bytes, MIN(showing.shown.size, MAX_TEXT));
+  return each;
+}
+
+static int holds_data(const struct object *object) {
+  return object->role == CELL || (object->of_test && library.types[object->type].is_data);
+}
+
+/* Tells whether its contents, or its pointer, have changed since this was last asked. */
+static int has_changed(struct object *object) {
+  uint64_t before = object->seen;
+  if (!object->of_test) {
+    object->seen = (uint64_t)*object->variable + 1;
+  } else if ((holds_data(object) || object->size <= MAX_HASHED_STRUCTURE) && is_alive(object)) {
+    object->seen = hash(object->pointer, object->size) + 1;
+  }
+  return before != object->seen;
+}
+
+void note_contents(struct object *object) {
+  has_changed(object);
+}
+
+static void observe_data(struct object *object) {
+  const struct type *type = &library.types[object->type];
+  struct form form = {.kind = FORM_CHARS, .size = object->size};
+  if (object->role == CELL) {
+    form.kind = type->is_real ? FORM_REAL : FORM_NUMBER;
+    form.is_signed = object->parameter->is_signed;
+  }
+  start_showing();
+  show_value(&form, object->pointer);
+  struct observation *made = observe(object->id, object->part, SHOWS_CONTENTS, "");
+  if (made) {
+    made->is_data = form.kind == FORM_CHARS;
+  }
+}
+
+static int is_taken_later(int id, int part) {
+  const struct scenario *all = run.scenario;
+  for (const struct step *step = all->steps + run.step + 1; step < all->steps + body_size(all);
+       step++) {
+    FOR_PARAMETERS(step) {
+      const struct argument *each = &step->arguments[k];
+      if (each->mode == MADE && each->from == id && each->part == part) {
+        return 1;
+      }
+    }
+  }
+  return 0;
+}
+
+static int view_of(const struct object *object) {
+  int own = object->part == RESULT ? operation_of(step_with(object->id))->view : NO_VIEW;
+  return own != NO_VIEW ? own : library.types[object->type].view;
+}
+
+static int can_view(const struct object *object, int view) {
+  return shows_contents(view) && !is_muted(object->id, object->part) && is_alive(object)
+         && object->state == LIVE;
+}
+
+static void observe_view(const struct object *object, int view) {
+  observer.viewed = object;
+  start_showing();
+  show_object(view, *object->variable, object->of_test);
+  observer.viewed = 0;
+  observe(object->id, object->part, SHOWS_VALUE, "");
+}
+
+/* Returns the parameter of a step whose cell holds the size of some data, or -1. */
+static int length_cell(const struct step *step, const struct object *data) {
+  FOR_PARAMETERS(step) {
+    const struct object *cell = call.passed[k];
+    if (cell && cell->role == CELL && cell->size >= 4 && *(int *)cell->pointer == data->used) {
+      return k;
     }
   }
   return -1;
 }
 
-void observe(int id, int part, int field, enum check kind, long value, const byte *bytes,
-             int size) {
-  if (observer.current->count == COUNT(observer.current->all)) {
-    fail(UNUSABLE, 0);
-  }
-  if (size > (kind == HAS_BYTES ? MAX_BYTES : MAX_TEXT)) {
-    kind = HAS_CHECKSUM;
-    value = checksum(bytes, size);
-  }
-  struct observation *each = &observer.current->all[observer.current->count++];
-  each->step = run.step;
-  each->id = id;
-  each->part = part;
-  each->field = field;
-  each->kind = kind;
-  each->value = value;
-  each->size = size;
-  if (size) {
-    memcpy(each->bytes, bytes, MIN(size, MAX_TEXT));
-  }
-}
-
-void observe_pointer(int id, int part, int field, const byte *pointer, int type) {
-  struct object *same = object_at(pointer, type);
-  int length = type == TEXT_TYPE ? terminated_length(pointer) : -1;
+/* Observes the most that a row can say about a pointer that a step has returned or stored. */
+static void observe_pointer(const struct step *step, const struct object *object) {
+  byte *pointer = *object->variable;
+  int length = object->type == TEXT_TYPE ? terminated_length(pointer) : -1;
+  int cell = object->type <= VOID_TYPE && object->used > 1 ? length_cell(step, object) : -1;
+  int is_heard = !is_muted(object->id, object->part);
+  struct observation *made = 0;
+  start_showing();
   if (!pointer) {
-    observe(id, part, field, IS_NULL, 0, 0, 0);
-  } else if (farkas_item_number(pointer) >= 0) {
-    observe(id, part, field, IS_ITEM, farkas_item_number(pointer), 0, 0);
-  } else if (length >= 0) {
-    observe(id, part, field, IS_TEXT, 0, pointer, length);
-  } else if (same && (same->id != id || same->part != part) && is_readable(pointer)) {
-    observe(id, part, field, IS_SAME, same->id << 8 | same->part, 0, 0);
-  } else if (is_readable(pointer) || (field == WHOLE && !in_heap(pointer))) {
-    observe(id, part, field, NOT_NULL, 0, 0, 0);
+    observe(object->id, object->part, SHOWS_ABSENT, "");
+  } else if (is_heard && (length >= 0 || cell >= 0)) {
+    show_bytes(pointer, length >= 0 ? length : object->used);
+    made = observe(object->id, object->part, length >= 0 ? SHOWS_VALUE : SHOWS_SIZED, "");
+    made->is_data = 1;
+    made->number = MAX(cell, 0) * (length < 0);
+  } else if (is_heard && object->type == VOID_TYPE) {
+    show_value(&(struct form){.kind = FORM_ITEM}, &pointer);
+    observe(object->id, object->part, SHOWS_VALUE, "");
+  } else if (is_taken_later(object->id, object->part)) {
+    return;
+  } else if (can_view(object, view_of(object))) {
+    observe_view(object, view_of(object));
+  } else if (!object->parameter->by_value && !object->parameter->is_reference
+             && (is_readable(pointer) || !in_heap(pointer))) {
+    observe(object->id, object->part, SHOWS_PRESENCE, "");
   }
 }
 
-static void observe_field(struct object *object, int index, struct field field, const byte *at) {
-  word value = {0};
-  memcpy(&value, at, MIN(field.size, 8));
-  if (field.role == NUMBER) {
-    observe(object->id, object->part, index, IS_NUMBER,
-            extended(value.number, 8 * field.size, field.is_signed), 0, 0);
-  } else if (field.role == REAL) {
-    if (field.size == sizeof(float)) {
-      value.real = *(float *)at;
+void show_repetition(const struct step *step, word result) {
+  const struct parameter *returned = parameter_of(step, RESULT);
+  if (returned->role == REAL || (returned->role == NUMBER && !is_open_descriptor(result.number))) {
+    show_value(&(struct form){.kind = returned->role == REAL ? FORM_REAL : FORM_NUMBER,
+                              .size = sizeof result,
+                              .is_signed = 1},
+               &result);
+  }
+}
+
+static int is_passed(const struct step *step, const void *pointer) {
+  int found = 0;
+  FOR_PARAMETERS(step) {
+    found |= call.passed[k] && call.passed[k]->role != VARIABLE && call.values[k].pointer == pointer;
+  }
+  return found;
+}
+
+static void observe_result(const struct step *step, word result) {
+  const struct parameter *returned = parameter_of(step, RESULT);
+  if (returned->role != OBJECT) {
+    if (showing.shown.size > 0) {
+      observe(step->id, RESULT, SHOWS_VALUE, "");
     }
-    observe(object->id, object->part, index, IS_REAL, value.number, 0, 0);
-  } else if (field.role == OBJECT) {
-    observe_pointer(object->id, object->part, index, value.pointer, TEXT_TYPE);
-  } else if (memchr(at, 0, field.size)) {
-    observe(object->id, object->part, index, IS_TEXT, 0, at, strlen((char *)at));
-  }
-}
-
-static int has_changed(struct object *object, int index, const void *bytes, int size) {
-  uint64_t before = object->seen[index];
-  object->seen[index] = hash(bytes, size) + 1;
-  return before != object->seen[index];
-}
-
-static int without_last_zeros(const byte *bytes, int size) {
-  while (size >= 8 && *(uint64_t *)(bytes + size - 8) == 0) {
-    size -= 8;
-  }
-  while (size > 0 && bytes[size - 1] == 0) {
-    size--;
-  }
-  return size;
-}
-
-/* Observes the bytes that a field points to. The next field holds their number. */
-static void observe_bytes(struct object *object, int index, const byte *at, int quietly) {
-  const struct field *fields = &library.types[object->type].fields[index];
-  const byte *start = *(byte **)(at + fields[0].offset);
-  unsigned long size = 0;
-  unsigned long valid = 0;
-  memcpy(&size, at + fields[1].offset, fields[1].size);
-  while (valid < size && size <= MAX_CAPACITY && is_readable(start + valid)) {
-    valid += MAX(MIN(size - 1 - valid, GAP), 1);
-  }
-  if (size > 0 && valid >= size && has_changed(object, index, start, size) && !quietly) {
-    observe(object->id, object->part, index, HAS_BYTES, 0, start, size);
-  }
-}
-
-/* Observes the first elements of an array of integers, whose length the next field holds. */
-static void observe_numbers(struct object *object, int index, const byte *at, int quietly) {
-  const struct field *fields = &library.types[object->type].fields[index];
-  const byte *start = *(byte **)(at + fields[0].offset);
-  unsigned long count = 0;
-  memcpy(&count, at + fields[1].offset, fields[1].size);
-  int size = MIN(count, MAX_ELEMENTS) * fields[0].size;
-  if (!size || !is_readable(start) || !is_readable(start + size - 1)
-      || !has_changed(object, index, start, size) || quietly) {
     return;
   }
-  for (int i = 0; i < (int)MIN(count, MAX_ELEMENTS); i++) {
-    observe_field(object, FIRST_NUMBER + index * MAX_ELEMENTS + i,
-                  (struct field){NUMBER, 0, fields[0].size, fields[0].is_signed},
-                  start + i * fields[0].size);
+  if (step->times > 1) {
+    return;
+  }
+  /* The pool lacks a result that it knew before. */
+  struct object known = {.pointer = result.pointer,
+                         .type = returned->type,
+                         .state = LIVE,
+                         .id = step->id,
+                         .part = RESULT,
+                         .parameter = returned};
+  struct object *made = find_object(step->id, RESULT);
+  known.variable = &known.pointer;
+  if (made || !result.pointer || !is_passed(step, result.pointer)) {
+    observe_pointer(step, made ?: &known);
+  } else if (!returned->is_reference) {
+    start_showing();
+    observe(step->id, RESULT, SHOWS_PRESENCE, "");
   }
 }
 
-void observe_object(struct object *object, int quietly) {
-  const struct type *type = &library.types[object->type];
-  byte *at = *object->variable;
-  if (type->is_shown
-      && (object->of_test ? object->state == LIVE
-                          : object->id == feedback.current_id && object->parameter->is_reference)) {
-    farkas_show(object->type, at);
-    if (has_changed(object, 0, farkas_extra.text, farkas_extra.text_size) && !quietly) {
-      observe(object->id, object->part, WHOLE, IS_TEXT, 0, (byte *)farkas_extra.text,
-              farkas_extra.text_size);
+/* Shows a new or changed output at once. An object that later calls take is shown at the end. */
+static void observe_output(const struct step *step, struct object *object, int is_quiet) {
+  int is_new = object->id == step->id;
+  int differs = has_changed(object);
+  if (is_quiet || (is_new && object->part == RESULT)) {
+    return;
+  }
+  if (holds_data(object)) {
+    if (differs) {
+      observe_data(object);
     }
-  } else if (object->role == CELL) {
-    struct field field = {type->is_real ? REAL : NUMBER, 0, object->size,
-                          object->parameter->is_signed};
-    if (has_changed(object, 0, at, object->size) && !quietly) {
-      observe_field(object, WHOLE, field, at);
+  } else if (!object->of_test) {
+    if (is_new || (differs && !object->is_array)) {
+      observe_pointer(step, object);
     }
-  } else if (object->of_test && type->is_data) {
-    if (!has_changed(object, 0, at, object->size) || quietly) {
-      return;
-    }
-    int size =
-        object->used < object->size ? object->used : MAX(without_last_zeros(at, object->size), 1);
-    int is_text =
-        object->type == TEXT_TYPE && terminated_length(at) + 1 >= size && is_readable(at + size);
-    if (is_text) {
-      observe(object->id, object->part, WHOLE, IS_TEXT, 0, at, terminated_length(at));
-    } else {
-      observe(object->id, object->part, WHOLE, HAS_BYTES, 0, at,
-              (size + type->size - 1) / type->size * type->size);
+  } else if (is_new && !is_taken_later(object->id, object->part)) {
+    if (can_view(object, view_of(object))) {
+      observe_view(object, view_of(object));
     }
   } else {
-    if (!object->of_test && !(object->part == RESULT && object->parameter->is_reference)
-        && has_changed(object, MAX_FIELDS - 1, &at, sizeof at) && !quietly) {
-      observe_pointer(object->id, object->part, WHOLE, at, object->type);
-      if (object->type <= VOID_TYPE && object->used > 1 && object->id == feedback.current_id) {
-        observe(object->id, object->part, WHOLE, HAS_BYTES, 0, at, object->used);
-      }
-      for (int i = 0;
-           object->parameter->elements && i < MAX_ELEMENTS && is_readable(at + 8 * i + 7); i++) {
-        long item = farkas_item_number(((void **)at)[i]);
-        if (item >= 0) {
-          observe(object->id, object->part, FIRST_ELEMENT + i, IS_ITEM, item, 0, 0);
-        }
-      }
+    object->is_changed |= differs && !is_new;
+  }
+}
+
+void observe_step(const struct step *step, word result) {
+  const struct operation *called = operation_of(step);
+  int is_quiet = step->quiet || step->releases || called->sets_up
+                 || (called->purpose != CALL && called->purpose != PROGRAM);
+  int thrown = farkas_extra.thrown;
+  if (thrown) {
+    start_showing();
+    show_bytes(farkas_extra.text, farkas_extra.text_size);
+    showing.shown.sum += thrown;
+    observe(step->id, RESULT, SHOWS_THROWS, "");
+  } else if (!is_quiet) {
+    observe_result(step, result);
+  }
+  FOR_PARAMETERS(step) {
+    if (call.passed[k] && step->arguments[k].mode == MADE && !is_quiet && !is_pure(called)) {
+      call.passed[k]->is_changed |= !called->parameters[k].constant;
     }
-    for (int i = 0; i < type->field_count && (!type->is_class || object->state == LIVE)
-                    && is_alive(object) && is_readable(at + type->size - 1);
-         i++) {
-      struct field field = type->fields[i];
-      if (field.role == LENGTH) {
-        observe_bytes(object, i, at, quietly);
-      } else if (field.role == CELL) {
-        observe_numbers(object, i, at, quietly);
-      } else if (has_changed(object, i, at + field.offset, field.size) && !quietly) {
-        observe_field(object, i, field, at + field.offset);
-      }
+  }
+  for (struct object *each = pool.objects; each < pool.objects + pool.count; each++) {
+    observe_output(step, each, is_quiet);
+  }
+  observe_files(step->id);
+  const char *calls = farkas_calls();
+  if (*calls && !has_run_program() && !step->quiet) {
+    start_showing();
+    show_bytes(calls, strlen(calls));
+    observe(step->id, CALLS_PART, SHOWS_CALLS, "");
+  }
+}
+
+void observe_end(void) {
+  for (struct object *each = pool.objects; each < pool.objects + pool.count; each++) {
+    const struct step *maker = step_with(each->id);
+    int is_watched = maker->watched >> each->part & 1;
+    int view = is_watched && observer.inspected_view != NO_VIEW ? observer.inspected_view
+                                                                : view_of(each);
+    if ((is_watched || (each->is_changed && !maker->quiet)) && can_view(each, view)) {
+      observe_view(each, view);
     }
+  }
+  long device = has_run_program() ? 0 : farkas_device_checksum();
+  if (device) {
+    start_showing();
+    show_bytes(&device, sizeof device);
+    observe(run.scenario->steps->id, DEVICE_PART, SHOWS_DEVICE, "");
   }
 }

@@ -1,46 +1,23 @@
-/* What a caller sees of results and objects. Observations become the checks of a test. */
+/* What a row shows of its results and objects. Each observation is one piece of the row's text. */
 #ifndef FARKAS_OBSERVATIONS_H
 #define FARKAS_OBSERVATIONS_H
 
 #include "base.h"
 #include "objects.h"
+#include "scenario.h"
+#include "thunks.h"
+#include "views.h"
 
-/* Each kind has its name in LibraryTest.Kind. The engine relies on their order. */
+/* Show.Kind in Java explains these. */
 // clang-format off
-#define CHECKS(X) \
-  X(IS_NUMBER, "NUMBER") \
-  X(IS_REAL, "REAL") \
-  X(IS_NULL, "NULL") \
-  X(NOT_NULL, "NOT_NULL") \
-  X(IS_SAME, "SAME") \
-  X(IS_ITEM, "ITEM") \
-  X(IS_TEXT, "TEXT") \
-  X(HAS_BYTES, "BYTES") \
-  X(HAS_CHECKSUM, "CHECKSUM") \
-  X(CALLS, "CALLS") \
-  X(DEVICE, "DEVICE") \
-  X(THROWS, "THROWS") \
-  X(PRINTS, "PRINTS") \
-  X(HAS_FILE, "FILE") \
-  X(HAS_LONG_FILE, "LONG_FILE")
+#define SHOWS(X) \
+  X(VALUE) X(CONTENTS) X(SIZED) X(PRESENCE) X(ABSENT) X(THROWS) X(CALLS) X(DEVICE) X(PRINTS) X(FILE)
 // clang-format on
-#define AS_CHECK(constant, name) constant,
+#define AS_SHOW(name) SHOWS_##name,
 
-enum check { CHECKS(AS_CHECK) };
+enum show { SHOWS(AS_SHOW) };
 
-enum {
-  MAX_TEXT = 400, /* A longer text is checked by its checksum. */
-  MAX_BYTES = 48, /* The same holds for more bytes. */
-  MAX_ELEMENTS = 4, /* A test checks this many elements of an array. */
-  MAX_OBSERVATIONS = 400,
-};
-
-/* The field of an observation is the index of a field, or else one of these. */
-enum {
-  FIRST_ELEMENT = 100, /* The elements of the object start here. */
-  FIRST_NUMBER = 128, /* From here, each field that points to an array has MAX_ELEMENTS numbers. */
-  WHOLE = 255,
-};
+enum { MAX_OBSERVATIONS = 200, MAX_DETAIL = 64 };
 
 /* An observation that concerns no object has one of these parts. */
 enum { CALLS_PART = RESULT + 1, DEVICE_PART, PRINTS_PART, FILE_PART };
@@ -55,13 +32,14 @@ enum variation {
 };
 
 struct observation {
-  byte step; /* It was made after the step with this index. */
+  byte step; /* It follows the step with this index. The end of the calls has the next index. */
   byte id;
   byte part;
-  byte field;
-  byte kind;
-  int size;
-  long value;
+  byte is_data; /* Its bytes are a text or a buffer of the library. */
+  int kind;
+  int number; /* It is the parameter with the length of SIZED, or where PRINTS is cut. */
+  struct shown shown;
+  char detail[MAX_DETAIL]; /* It names a file or a stream. */
   byte bytes[MAX_TEXT];
 };
 
@@ -73,20 +51,25 @@ struct observations {
 struct observer {
   struct observations *current; /* It is NULL in a quick run. */
   struct observations by_variation[VARIATIONS];
+  const struct object *viewed; /* A view is running on this object. */
+  int inspected_view; /* Unless it is NO_VIEW, it shows the watched objects. */
 };
 
 extern struct observer observer;
 
-/* Returns the length of a text, or -1 if no NUL ends it in valid memory. */
-int terminated_length(const byte *start);
+/* Makes the text so far an observation of the current run. Returns NULL if its part is muted. */
+struct observation *observe(int id, int part, enum show kind, const char *detail);
 
-/* Adds an observation to the current run. */
-void observe(int id, int part, int field, enum check kind, long value, const byte *bytes, int size);
+/* Takes note of the contents of an object, so that only later changes are shown. */
+void note_contents(struct object *object);
 
-/* Observes the most that a test can say about a pointer. */
-void observe_pointer(int id, int part, int field, const byte *pointer, int type);
+/* Adds the result of one repetition of a call to the text. */
+void show_repetition(const struct step *step, word result);
 
-/* Observes what has changed in an object; with `quietly`, it only takes note. */
-void observe_object(struct object *object, int quietly);
+/* Observes the result and the outputs of the current step. */
+void observe_step(const struct step *step, word result);
+
+/* Observes the objects that the calls have changed, and the watched ones. */
+void observe_end(void);
 
 #endif

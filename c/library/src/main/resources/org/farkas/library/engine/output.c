@@ -1,6 +1,8 @@
 #include "output.h"
 
+#include "allocations.h"
 #include "corpus.h"
+#include "descriptors.h"
 #include "files.h"
 #include "heap.h"
 #include "json.h"
@@ -15,21 +17,15 @@
 #include "run.h"
 #include "samples.h"
 #include "scenario.h"
-#include "selection.h"
 #include "shared.h"
 #include "switches.h"
+#include "workers.h"
 
-#define AS_CHECK_NAME(constant, name) name,
-
-enum { ABSENT = -1 };
+/* A row mostly shows only what has changed in a fixture, so such a view counts as shorter. */
+enum { WATCHED_DIVISOR = 4 };
 
 static const char *const mode_names[] = {MODES(AS_NAME)};
-static const char *const part_names[] = {PARTS(AS_NAME)};
-static const char *const check_names[] = {CHECKS(AS_CHECK_NAME)};
-static const char *const stream_names[] = {
-    [STDOUT] = "stdout",  [STDERR] = "stderr",  [COUT] = "std::cout",
-    [CERR] = "std::cerr", [CLOG] = "std::clog",
-};
+static const char *const show_names[] = {SHOWS(AS_NAME)};
 
 static struct json_writer line;
 
@@ -48,11 +44,7 @@ static void end_message(void) {
 static void put_place(const char *name, int id, int part) {
   json_begin_object(&line, name);
   json_put_number(&line, "step", id);
-  json_put_string(&line, "part",
-                  part_names[part < RESULT    ? ARGUMENT
-                             : part == RESULT ? RETURNED
-                                              : NO_PART]);
-  json_put_number(&line, "parameter", part < RESULT ? part : 0);
+  json_put_number(&line, "part", part);
   json_end_object(&line);
 }
 
@@ -62,7 +54,8 @@ static void put_argument(const struct step *step, int k) {
   json_put_string(&line, "mode", mode_names[argument->mode]);
   json_put_flag(&line, "counted", argument->counted);
   json_put_flag(&line, "array", parameter_of(step, k)->was_cell);
-  put_place("source", argument->from, argument->part);
+  put_place("source", argument->mode == MADE ? argument->from : 0,
+            argument->mode == MADE ? argument->part : 0);
   json_put_number(&line, "value", argument->value);
   json_put_bytes(&line, "bytes", argument->bytes,
                  has_bytes(step, k) && !argument->sample ? argument->size : 0);
@@ -89,6 +82,10 @@ static void put_steps(const struct scenario *scenario) {
     json_put_number(&line, "operation", step->operation);
     json_put_number(&line, "id", step->id);
     json_put_number(&line, "times", step->times);
+    json_put_number(&line, "releases", step->releases);
+    json_put_flag(&line, "quiet", step->quiet);
+    json_put_number(&line, "muted", step->muted);
+    json_put_number(&line, "watched", step->watched);
     json_begin_array(&line, "arguments");
     FOR_PARAMETERS(step) {
       put_argument(step, k);
@@ -99,44 +96,37 @@ static void put_steps(const struct scenario *scenario) {
   json_end_array(&line);
 }
 
-/* Takes apart the field number of an observation. */
-static void put_member(int number) {
-  int field = ABSENT;
-  int element = ABSENT;
-  if (number < FIRST_ELEMENT) {
-    field = number;
-  } else if (number < FIRST_NUMBER) {
-    element = number - FIRST_ELEMENT;
-  } else if (number != WHOLE) {
-    field = (number - FIRST_NUMBER) / MAX_ELEMENTS;
-    element = (number - FIRST_NUMBER) % MAX_ELEMENTS;
-  }
-  json_put_number(&line, "field", field);
-  json_put_number(&line, "element", element);
-}
-
-static void put_check(const struct observation *each) {
-  int is_same = each->kind == IS_SAME;
-  int prints = each->kind == PRINTS;
-  int name_size = each->part == FILE_PART ? strlen((const char *)each->bytes) + 1 : 0;
-  int size = each->kind == HAS_LONG_FILE ? each->value >> 32 : each->size - name_size;
+static void put_show(const struct observation *each) {
   json_begin_object(&line, NULL);
   json_put_number(&line, "after", each->step);
-  put_place("subject", each->id, each->part);
-  put_member(each->part == FILE_PART ? WHOLE : each->field);
-  json_put_string(&line, "kind", check_names[each->kind]);
-  json_put_number(&line, "value",
-                  is_same || prints ? 0
-                  : name_size       ? (uint32_t)each->value
-                                    : each->value);
-  json_put_number(&line, "size", size);
-  json_put_bytes(&line, "bytes", each->bytes + name_size,
-                 each->kind == HAS_CHECKSUM ? 0 : each->size - name_size);
-  json_put_bytes(&line, "file", each->bytes, MAX(name_size - 1, 0));
-  put_place("same", is_same ? each->value >> 8 : 0, is_same ? (byte)each->value : RESULT + 1);
-  json_put_string(&line, "stream", prints ? stream_names[each->value / 2] : "");
-  json_put_flag(&line, "cut", prints && each->value % 2);
+  put_place("place", each->id, each->part);
+  json_put_string(&line, "kind", show_names[each->kind]);
+  json_put_number(&line, "number", each->number);
+  json_put_bytes(&line, "detail", (const byte *)each->detail, strlen(each->detail));
+  json_put_number(&line, "size", each->shown.size);
+  json_put_number(&line, "values", each->shown.values);
+  json_put_number(&line, "hash", each->shown.sum >> 1);
+  json_put_bytes(&line, "message", each->bytes,
+                 each->kind == SHOWS_THROWS ? MIN(each->shown.size, MAX_TEXT) : 0);
   json_end_object(&line);
+}
+
+/* The slots are a set of bits. Each other goal has two bytes with its distance from the slots. */
+static void put_goals(const int *goals, int count) {
+  static byte slots[MAX_SLOTS / 8];
+  static uint16_t others[2 * NOTES];
+  int other_count = 0;
+  int size = (library.slot_count + 7) / 8;
+  memset(slots, 0, size);
+  for (int i = 0; i < count; i++) {
+    if (goals[i] < library.slot_count) {
+      slots[goals[i] / 8] |= 1 << goals[i] % 8;
+    } else {
+      others[other_count++] = goals[i] - library.slot_count;
+    }
+  }
+  json_put_bytes(&line, "slots", slots, size);
+  json_put_bytes(&line, "notes", (byte *)others, other_count * sizeof *others);
 }
 
 static void put_site(const struct passed_fault *fault) {
@@ -159,38 +149,72 @@ static void put_successes(const struct scenario *scenario) {
   json_end_array(&line);
 }
 
-void print_test(const struct scenario *scenario, int key, long order, int is_example) {
-  begin_message("test");
+static void put_probe(const struct scenario *scenario, int index) {
+  long size = 0;
+  uint64_t sum = 0;
+  int body = body_size(scenario);
+  for (const struct observation *each = observer.current->all;
+       each < observer.current->all + observer.current->count; each++) {
+    int is_watched = each->step == body && each->id < scenario->count
+                     && scenario->steps[each->id].quiet;
+    size += 1 + each->shown.size / (is_watched ? WATCHED_DIVISOR : 1);
+    sum = mix(sum + each->shown.sum + each->kind);
+  }
+  json_put_number(&line, "index", index);
+  put_goals(feedback.touched, run.touched_count);
+  json_put_number(&line, "failures", run.failures);
+  json_put_flag(&line, "endsInFailure", body > 0 && effects[body - 1].failed);
+  json_put_number(&line, "oddities", run.oddities + run.reuses + (passed.count > 0));
+  json_put_number(&line, "textSize", size);
+  json_put_number(&line, "textHash", sum >> 1);
+}
+
+void print_probe(const struct scenario *scenario, int index) {
+  begin_message("probe");
+  put_probe(scenario, index);
+  end_message();
+}
+
+void print_row(const struct scenario *scenario, int index, const struct kills *kills) {
+  begin_message("row");
+  json_begin_object(&line, "probe");
+  put_probe(scenario, index);
+  json_end_object(&line);
   put_steps(scenario);
-  json_put_number(&line, "order", order);
-  json_put_number(&line, "key", key);
-  json_put_flag(&line, "succeeds", is_example);
   json_put_flag(&line, "keepsBlocks", keeps_blocks() || has_run_program());
   json_put_flag(&line, "keepsState", has_changed_variables() && !has_run_program());
   json_put_flag(&line, "usesFolder", uses_folder() || has_run_program());
+  json_put_flag(&line, "usesStubs", farkas_used_stub);
+  json_put_flag(&line, "revisits", showing.revisits);
+  json_put_flag(&line, "failedAllocation",
+                allocations.failing > 0 && allocations.failing <= allocations.count);
   put_successes(scenario);
   json_begin_array(&line, "passed");
   for (int i = 0; i < passed.count; i++) {
     put_site(&passed.all[i]);
   }
   json_end_array(&line);
-  json_begin_array(&line, "checks");
+  json_begin_array(&line, "shows");
   for (int i = 0; i < observer.current->count; i++) {
-    put_check(&observer.current->all[i]);
+    put_show(&observer.current->all[i]);
+  }
+  json_end_array(&line);
+  json_begin_array(&line, "kills");
+  for (int i = 0; i < kills->count; i++) {
+    json_put_number(&line, NULL, kills->mutants[i]);
   }
   json_end_array(&line);
   end_message();
 }
 
-void print_fault(const struct scenario *scenario) {
-  begin_message("fault");
-  put_steps(scenario);
-  end_message();
-}
-
-void print_dropped(long order) {
-  begin_message("dropped");
-  json_put_number(&line, "order", order);
+static void print_entry(const char *kind, const struct entry *entry, int index) {
+  static struct scenario scenario;
+  unpack(&scenario, entry);
+  begin_message(kind);
+  json_put_number(&line, "index", index);
+  json_put_number(&line, "cost", entry->cost);
+  put_goals(entry->goals, entry->goal_count);
+  put_steps(&scenario);
   end_message();
 }
 
@@ -220,8 +244,24 @@ static int builds(int operation) {
   return library.operations[operation].builds;
 }
 
-static int stays_unseen(int operation) {
-  return is_unseen(&library.operations[operation]);
+static int stays_pure(int operation) {
+  return library.operations[operation].admitted > 0 && is_pure(&library.operations[operation]);
+}
+
+static int destroys(int operation) {
+  return library.operations[operation].count == 1 && is_destructor(&library.operations[operation]);
+}
+
+/* Tells whether a function that changes nothing has returned only zero or NULL. */
+static int has_only_defaults(int index) {
+  const struct operation *operation = &library.operations[index];
+  int fills = 0;
+  for (int k = 0; k <= operation->count; k++) {
+    int part = k < operation->count ? k : RESULT + 1;
+    fills |= corpus.cheapest[goal_of_note(index << 8 | part, index)] != 0;
+  }
+  return operation->wanted && stays_pure(index) && operation->parameters[RESULT].role != NOTHING
+         && !fills;
 }
 
 static void print_loss(const struct loss *loss, int number) {
@@ -259,20 +299,48 @@ static void print_loss(const struct loss *loss, int number) {
   end_message();
 }
 
-void print_summary(const char *statistics) {
+void print_corpus(void) {
+  for (int goal = 0; goal < library.goal_count; goal++) {
+    struct entry *entry = corpus.cheapest[goal];
+    if (entry && !is_detail(goal) && !entry->is_printed) {
+      entry->is_printed = 1;
+      print_entry("entry", entry, goal);
+    }
+  }
+  for (int i = 0; i < MAX_FAULTS && shared->faults[i].place; i++) {
+    print_entry("fault", shared->faults[i].entry, i);
+  }
   for (int i = 0; i < MAX_LOSSES; i++) {
     if (losses.all[i].runs > 0) {
       print_loss(&losses.all[i], i + 1);
     }
   }
-  begin_message("summary");
-  json_put_string(&line, "statistics", statistics);
-  json_put_number(&line, "unpolished", shared->unpolished);
+  begin_message("learnt");
   json_put_flag(&line, "unfinished", shared->is_unfinished);
-  put_indexes("killed", switches.mutant_count, is_killed);
-  put_indexes("survivors", switches.mutant_count, survives);
   put_indexes("madeTypes", library.type_count, was_made);
   put_indexes("builders", library.operation_count, builds);
-  put_indexes("unseen", library.operation_count, stays_unseen);
+  put_indexes("pure", library.operation_count, stays_pure);
+  put_indexes("destructors", library.operation_count, destroys);
+  put_indexes("withOnlyDefaults", library.operation_count, has_only_defaults);
   end_message();
+}
+
+void print_mutants(void) {
+  begin_message("mutants");
+  put_indexes("killed", switches.mutant_count, is_killed);
+  put_indexes("survivors", switches.mutant_count, survives);
+  end_message();
+}
+
+void print_end(const char *statistics) {
+  static const char signal[] = "\n@done\n";
+  begin_message("end");
+  json_put_string(&line, "statistics", statistics);
+  json_put_number(&line, "millis", now_millis());
+  json_put_number(&line, "started", shared->started_runs);
+  end_message();
+  /* The messages go to a file, in which those of the workers do not mix. */
+  if (write(signal_descriptor, signal, sizeof signal - 1) < 0) {
+    _exit(EXIT_NO_RESOURCES);
+  }
 }

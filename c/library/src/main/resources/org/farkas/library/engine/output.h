@@ -3,23 +3,22 @@
 #define FARKAS_OUTPUT_H
 
 #include "base.h"
+#include "mutants.h"
 #include "scenario.h"
 
-/* A part says what of a step is meant. EngineProtocol.Part explains them. */
-#define PARTS(X) X(ARGUMENT) X(RETURNED) X(NO_PART)
+/* Prints what the last run has reached, and the size of its text. */
+void print_probe(const struct scenario *scenario, int index);
 
-enum part { PARTS(AS_CONSTANT) };
+/* Prints that too, with the steps and the observations. */
+void print_row(const struct scenario *scenario, int index, const struct kills *kills);
 
-/* Prints a scenario with the observations of the last run as its checks. */
-void print_test(const struct scenario *scenario, int key, long order, int is_example);
+/* Prints the cheapest scenario of each goal and each fault, the losses, and what has been learnt. */
+void print_corpus(void);
 
-/* Prints a scenario whose last call ends in a fault. */
-void print_fault(const struct scenario *scenario);
+/* Prints which mutants are dead, and which others a scenario reaches. */
+void print_mutants(void);
 
-/* Takes back a printed test. */
-void print_dropped(long order);
-
-/* Prints the losses, and what the search has learnt. The statistics are a text for the log. */
-void print_summary(const char *statistics);
+/* Ends the answer to a command. The statistics are a text for the log. */
+void print_end(const char *statistics);
 
 #endif

@@ -64,6 +64,10 @@ static int only_stream(void) {
 }
 
 void observe_printed(const struct step *step) {
+  static const char *const names[] = {
+      [STDOUT] = "stdout",  [STDERR] = "stderr",  [COUT] = "std::cout",
+      [CERR] = "std::cerr", [CLOG] = "std::clog",
+  };
   fflush(stdout);
   fflush(stderr);
   int stream = only_stream();
@@ -80,9 +84,12 @@ void observe_printed(const struct step *step) {
   if (line_end) {
     size = line_end + 1 - all->start;
   }
-  if (size > 0) {
-    observe(step->id, PRINTS_PART, WHOLE, PRINTS, 2 * stream + (size < all->size), all->start,
-            size);
+  start_showing();
+  show_bytes(all->start, size);
+  struct observation *made =
+      size > 0 && !step->quiet ? observe(step->id, PRINTS_PART, SHOWS_PRINTS, names[stream]) : 0;
+  if (made) {
+    made->number = size < all->size ? size : 0;
   }
 }
 
@@ -93,7 +100,7 @@ void give_standard_input(const char *path) {
 void observe_program_output(int id) {
   for (int i = STDOUT; i <= STDERR && observer.current; i++) {
     if (i == STDOUT || printed[i].size > 0) {
-      observe_file(id, WHOLE - 1 - i, i == STDOUT ? "stdout" : "stderr",
+      observe_file(id, i == STDOUT ? "stdout" : "stderr",
                    (text){printed[i].start, MIN(printed[i].size, MAX_TEXT)}, printed[i].size,
                    printed[i].sum);
     }

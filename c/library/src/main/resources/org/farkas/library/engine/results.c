@@ -2,7 +2,6 @@
 
 #include "arguments.h"
 #include "composite.h"
-#include "descriptors.h"
 #include "feedback.h"
 #include "heap.h"
 #include "items.h"
@@ -87,49 +86,21 @@ void update_objects(struct step *step, word result, int failed, int freed) {
   }
 }
 
-void take_result(struct step *step, word result, int same) {
+void take_result(struct step *step, word result) {
   struct parameter *returned = parameter_of(step, RESULT);
-  if (farkas_extra.thrown) {
-    /* A message with a path depends on the build. */
-    int size = farkas_extra.text_size > MAX_TEXT / 2
-                       || memchr(farkas_extra.text, '/', farkas_extra.text_size)
-                   ? 0
-                   : farkas_extra.text_size;
-    if (observer.current) {
-      observe(step->id, RESULT, WHOLE, THROWS, farkas_extra.thrown, (byte *)farkas_extra.text,
-              size);
-    }
-  } else if (returned->role == OBJECT && step->times == 1) {
-    int is_known = !returned->by_value
-                   && (!result.pointer || farkas_item_number(result.pointer) >= 0
-                       || object_at(result.pointer, returned->type));
-    if (!is_known) {
-      struct object *made = add_object(step, RESULT, result.pointer,
-                                       library.types[returned->type].size, returned->by_value);
-      if (returned->by_value && library.types[made->type].is_class) {
-        made->destructor = farkas_extra.destructor;
-      }
-      if (operation_of(step)->purpose == ARRAY) {
-        measure_array(step, made);
-      }
-      if (observer.current && operation_of(step)->purpose != CALL) {
-        observe_object(made, 1);
-      }
-    } else if (observer.current && !returned->is_reference) {
-      observe_pointer(step->id, RESULT, WHOLE, result.pointer, returned->type);
-      /* C does not say whether a check reads a variable before the call that sets it. */
-      FOR_PARAMETERS(step) {
-        struct observation *last = &observer.current->all[MAX(observer.current->count - 1, 0)];
-        if (parameter_of(step, k)->role == VARIABLE && last->kind == IS_SAME) {
-          last->kind = NOT_NULL;
-        }
-      }
-    }
-  } else if (observer.current && same
-             && (returned->role == REAL
-                 || (returned->role == NUMBER && !is_open_descriptor(result.number)))) {
-    observe(step->id, RESULT, WHOLE, returned->role == REAL ? IS_REAL : IS_NUMBER, result.number, 0,
-            0);
+  if (farkas_extra.thrown || returned->role != OBJECT || step->times > 1
+      || (!returned->by_value
+          && (!result.pointer || farkas_item_number(result.pointer) >= 0
+              || object_at(result.pointer, returned->type)))) {
+    return;
+  }
+  struct object *made = add_object(step, RESULT, result.pointer, library.types[returned->type].size,
+                                   returned->by_value);
+  if (returned->by_value && library.types[made->type].is_class) {
+    made->destructor = farkas_extra.destructor;
+  }
+  if (operation_of(step)->purpose == ARRAY) {
+    measure_array(step, made);
   }
 }
 
@@ -157,17 +128,14 @@ void measure_outputs(const struct step *step, struct object *first) {
 }
 
 int is_default(const struct parameter *returned, word result) {
-  const struct type *type = &library.types[returned->type];
   if (result.number == 0 || farkas_extra.is_empty || (returned->role == REAL && result.real == 0)) {
     return 1;
   }
+  const struct type *type = &library.types[returned->type];
   int zeros = 0;
-  for (const struct field *each = type->fields;
-       returned->by_value && each < type->fields + type->field_count; each++) {
-    word value = {0};
-    memcpy(&value, result.pointer + each->offset, MIN(each->size, 8));
-    zeros +=
-        each->role == REAL ? value.number << (65 - 8 * MIN(each->size, 8)) == 0 : value.number == 0;
+  while (returned->by_value && !type->is_class && zeros < type->size
+         && ((byte *)result.pointer)[zeros] == 0) {
+    zeros++;
   }
-  return zeros > 0 && zeros == type->field_count;
+  return zeros > 0 && zeros == type->size;
 }

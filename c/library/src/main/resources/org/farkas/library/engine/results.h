@@ -10,8 +10,8 @@
 /* Notes what a call has done to the objects that it took. */
 void update_objects(struct step *step, word result, int failed, int freed);
 
-/* Adds the result to the pool or observes it. With `same`, all repetitions have returned it. */
-void take_result(struct step *step, word result, int same);
+/* Adds a new object that a call has returned to the pool. */
+void take_result(struct step *step, word result);
 
 /* Bytes that the library hands out mostly come with their number. */
 void measure_outputs(const struct step *step, struct object *first);

@@ -51,7 +51,7 @@ static const struct layout layouts[VARIATIONS] = {
 };
 
 struct effect effects[MAX_STEPS];
-int idle_step = NO_STEP;
+EXPORTED int farkas_used_stub;
 
 /* The fakes log their calls only while this is set. */
 EXPORTED int farkas_observing;
@@ -82,11 +82,6 @@ static __attribute__((noinline)) void paint_stack(void) {
 /* Calls the library. Returns whether all repetitions have the same result. */
 static int call_thunk(struct step *step, word *result) {
   int same = 1;
-  if (run.step == idle_step) {
-    *result = effects[run.step].result;
-    farkas_extra.thrown = 0;
-    return 1;
-  }
   for (int i = 0; i < step->times; i++) {
     word before = *result;
     FOR_PARAMETERS(step) {
@@ -115,6 +110,9 @@ static int call_thunk(struct step *step, word *result) {
     if (farkas_extra.thrown && step->times > 1) {
       fail(UNUSABLE, 0);
     }
+    if (observer.current) {
+      show_repetition(step, *result);
+    }
     same &= i == 0 || before.number == result->number;
     run.work += WORK_PER_CALL;
   }
@@ -133,7 +131,6 @@ static void run_step(struct step *step) {
   int old_blocks = heap.block_count;
   int old_objects = pool.count;
   int freed = heap.freed_blocks;
-  long work = run.work;
   long allocated = allocations.count;
   long callbacks = farkas_callback_countdown;
   uint64_t state = purity.learns ? state_hash(old_blocks) : 0;
@@ -159,10 +156,9 @@ static void run_step(struct step *step) {
   if (prints) {
     forget_printed();
   }
+  start_showing();
   int same = call_thunk(step, &result);
-  if (prints && !farkas_extra.thrown) {
-    observe_printed(step);
-  }
+  int thrown = farkas_extra.thrown;
   int failed = farkas_extra.thrown || (operation->purpose == PROGRAM && result.number != 0)
                || (returned->role == NUMBER ? returned->is_signed && result.number < 0
                                             : returned->role == OBJECT && !result.pointer
@@ -175,37 +171,29 @@ static void run_step(struct step *step) {
       .allocations = allocations.count - allocated,
       .callbacks = callbacks - farkas_callback_countdown,
       .failed = failed,
-      .frees = heap.freed_blocks > freed,
       .changes_state = purity.learns && state != state_hash(old_blocks),
-      .work = run.work - work,
       .has_result = same && !is_default(returned, result),
-      .result = result,
   };
   run.failures += failed;
-  run.unchecked_loops += !same;
   update_objects(step, result, failed || injected, heap.freed_blocks > freed);
-  take_result(step, result, same);
+  take_result(step, result);
   if (!failed) {
     measure_outputs(step, pool.objects + old_objects);
   }
   if (!failed && !lacks_object(step)) {
     farkas_note(step->operation << 8 | (RESULT + effects[run.step].has_result));
   }
+  if (prints && !thrown) {
+    observe_printed(step);
+    start_showing();
+  }
   if (observer.current) {
-    for (int i = 0; i < pool.count; i++) {
-      observe_object(&pool.objects[i], step->releases || operation->sets_up);
-    }
-    observe_files(step->id);
-    const char *calls = farkas_calls();
-    if (*calls && !has_run_program()) {
-      observe(step->id, CALLS_PART, WHOLE, CALLS, 0, (byte *)calls, strlen(calls));
-    }
+    observe_step(step, result);
   }
 }
 
 static void end_scope(void) {
   for (struct object *each = pool.objects; each < pool.objects + pool.count; each++) {
-    each->was_usable = each->state == LIVE && is_alive(each);
     /* The test would close it again. */
     if (each->stream && !is_open_stream(each->stream)) {
       discard(LOST_BY_MISUSE, "");
@@ -236,7 +224,6 @@ static void reset(enum variation variation) {
     run.work += each->size / RESET_BYTES_PER_WORK;
   }
   was_mutating = farkas_mutating;
-  switches.first_step = MAX_STEPS;
   switches.before_count = 0;
   reset_heap();
   reset_language();
@@ -248,6 +235,8 @@ static void reset(enum variation variation) {
   observer.current = variation == QUICK ? 0 : &observer.by_variation[variation];
   farkas_observing = variation != QUICK;
   observer.by_variation[variation].count = 0;
+  observer.viewed = 0;
+  farkas_used_stub = 0;
   pool.count = 0;
   allocations.count = 0;
   allocations.failing = 0;
@@ -256,26 +245,30 @@ static void reset(enum variation variation) {
   feedback.started_runs++;
 }
 
+/* Runs the next steps: up to the first that releases an object, or else all. */
+static void run_steps(struct scenario *scenario, int with_releases) {
+  while (run.step < (with_releases ? scenario->count : body_size(scenario))) {
+    struct step *step = &scenario->steps[run.step];
+    if (fits_program(scenario, run.step) && find_objects(step)) {
+      run_step(step);
+      run.step++;
+    } else {
+      remove_step(scenario, run.step);
+    }
+  }
+}
+
 int execute(struct scenario *scenario, enum variation variation) {
   reset(variation);
   run.scenario = scenario;
   if (_setjmp(feedback.run_start) == 0) {
     run.active = 1;
-    while (run.step < scenario->count) {
-      struct step *step = &scenario->steps[run.step];
-      if (fits_program(scenario, run.step) && find_objects(step)) {
-        run_step(step);
-        run.step++;
-      } else {
-        remove_step(scenario, run.step);
-      }
+    run_steps(scenario, 0);
+    if (observer.current && scenario->count > 0) {
+      observe_end();
     }
+    run_steps(scenario, 1);
     end_scope();
-    long device = observer.current && !has_run_program() ? farkas_device_checksum() : 0;
-    if (device) {
-      run.step--;
-      observe(0, DEVICE_PART, WHOLE, DEVICE, device, 0, 0);
-    }
   }
   run.active = 0;
   feedback.work_limit -= run.granted_work;

@@ -30,6 +30,10 @@ struct step {
   unsigned short times;
   byte id; /* It stays the same when the step moves. */
   byte releases; /* If the step releases an object, this is 1 + the index of that parameter. */
+  byte quiet; /* It belongs to a fixture, whose results a row does not show. */
+  /* Each of its parts has a bit here. A muted one is never shown, and a watched one at the end. */
+  uint64_t muted;
+  uint64_t watched;
   struct argument arguments[MAX_PARAMETERS];
 };
 
@@ -45,6 +49,7 @@ struct entry {
   int goal_count;
   int faults;
   int reaches_change;
+  int is_printed;
   /* It is the cheapest for this many features and goals. */
   int owned;
   int owned_goals;

@@ -40,15 +40,11 @@ struct shared {
   long unstable;
   long comparisons;
   int killer_count;
-  int unpolished;
+  int started_runs; /* The current command has started so many of its scenarios. */
 
   /* A worker takes its next task from these counters. */
   int next_seed;
-  int next_test;
-  int next_example;
-  int next_noted;
-  int next_effect;
-  int next_challenger;
+  int next_run;
 
   int entry_count;
   struct entry *entries[MAX_ENTRIES];

@@ -1,17 +1,18 @@
 #include "stability.h"
 
 #include "feedback.h"
+#include "heap.h"
+#include "items.h"
 #include "leaks.h"
 #include "model.h"
 #include "objects.h"
-#include "observations.h"
 #include "purity.h"
 #include "random.h"
 #include "run.h"
-#include "scenario.h"
 
-/* The first bytes of an observation say what it is about, and the next one is its kind. */
-enum { SUBJECT_BYTES = __builtin_offsetof(struct observation, kind) };
+enum { MUTING_ROUNDS = 5, TRIED_ADDRESSES = 16 };
+
+struct observations expected;
 
 static uint64_t coverage_hash(void) {
   uint64_t sum = 0;
@@ -23,57 +24,111 @@ static uint64_t coverage_hash(void) {
 
 int is_repeated(const struct observation *one, const struct observations *others) {
   for (const struct observation *each = others->all; each < others->all + others->count; each++) {
-    if (!memcmp(each, one, SUBJECT_BYTES + 1)) {
-      return each->value == one->value && each->size == one->size
-             && !memcmp(each->bytes, one->bytes, MIN(one->size, MAX_TEXT));
-    }
-  }
-  return 0;
-}
-
-int is_seen(const struct observation *one, const struct observations *others) {
-  for (int i = 0; i < others->count; i++) {
-    if (!memcmp(&others->all[i], one, SUBJECT_BYTES) && others->all[i].kind != IS_NULL) {
+    if (each->step == one->step && each->id == one->id && each->part == one->part
+        && each->kind == one->kind && each->shown.sum == one->shown.sum) {
       return 1;
     }
   }
   return 0;
 }
 
-int is_stable(struct scenario *scenario) {
-  uint64_t coverage = 0;
-  int count = scenario->count;
-  int kept = 0;
-  for (int variation = ZEROS; variation >= FIRST; variation--) {
-    purity.learns = variation == FIRST;
-    int passes = execute(scenario, variation) && scenario->count == count && leaked_blocks() == 0;
-    purity.learns = 0;
-    if (!passes || (variation != ZEROS && coverage != coverage_hash())) {
+static void mute(struct scenario *scenario, int id, int part) {
+  for (struct step *step = scenario->steps; step < scenario->steps + scenario->count; step++) {
+    step->muted |= (uint64_t)(step->id == id) << part;
+  }
+}
+
+int execute_observed(struct scenario *scenario, enum variation variation) {
+  for (int round = 0; round < MUTING_ROUNDS; round++) {
+    if (execute(scenario, variation)) {
+      return 1;
+    }
+    if (!observer.viewed) {
       return 0;
     }
-    coverage = coverage_hash();
+    mute(scenario, observer.viewed->id, observer.viewed->part);
   }
+  return 0;
+}
+
+/* A row can do without a view or an output, but not without what a call returns or throws. */
+static int is_essential(const struct scenario *scenario, const struct observation *one) {
+  int is_number = one->kind == SHOWS_VALUE && one->part == RESULT && one->step < scenario->count
+                  && scenario->steps[one->step].id == one->id
+                  && parameter_of(&scenario->steps[one->step], RESULT)->role != OBJECT;
+  return is_number || (one->kind >= SHOWS_PRESENCE && one->kind <= SHOWS_CALLS);
+}
+
+/* Returns how many observations of the last run it has muted, or -1 if one of them is essential. */
+static int mute_varying(struct scenario *scenario) {
+  int count = 0;
   for (struct observation *each = observer.current->all;
        each < observer.current->all + observer.current->count; each++) {
-    int is_result = each->part == RESULT && each->field == WHOLE;
-    int is_zero = each->field != WHOLE && each->value == 0 && each->size == 0;
     if (!is_repeated(each, &observer.by_variation[SECOND])
-        || !(is_zero || is_repeated(each, &observer.by_variation[ZEROS]))) {
-      if (each->kind == CALLS || each->kind == THROWS || (is_result && each->kind < IS_TEXT)) {
+        || !is_repeated(each, &observer.by_variation[ZEROS])) {
+      if (is_essential(scenario, each) && count == 0) {
+        return -1;
+      }
+      mute(scenario, each->id, each->part);
+      count++;
+    }
+  }
+  return count;
+}
+
+int is_stable(struct scenario *scenario) {
+  int count = scenario->count;
+  for (int round = 0; round < MUTING_ROUNDS; round++) {
+    uint64_t coverage = 0;
+    int has_same_path = 1;
+    for (int variation = ZEROS; variation >= FIRST; variation--) {
+      purity.learns = variation == FIRST;
+      int passes =
+          execute_observed(scenario, variation) && scenario->count == count && leaked_blocks() == 0;
+      purity.learns = 0;
+      if (!passes) {
         return 0;
       }
-      struct object *object = find_object(each->id, RESULT);
-      int type = object ? object->type : parameter_of(&scenario->steps[each->step], RESULT)->type;
-      if (!is_result || library.types[type].is_shown
-          || !is_seen(each, &observer.by_variation[SECOND])
-          || !is_seen(each, &observer.by_variation[ZEROS])) {
-        continue;
-      }
-      each->kind = NOT_NULL;
-      each->size = 0;
+      has_same_path &= variation == ZEROS || coverage == coverage_hash();
+      coverage = coverage_hash();
     }
-    observer.current->all[kept++] = *each;
+    int muted = mute_varying(scenario);
+    if (muted <= 0) {
+      return muted == 0 && has_same_path;
+    }
   }
-  observer.current->count = kept;
-  return 1;
+  return 0;
+}
+
+/* A table that hashes pointers may look stable in three layouts, but not in many. */
+int ignores_addresses(struct scenario *scenario) {
+  int same = execute(scenario, FIRST);
+  uint64_t path = run.path;
+  expect_last_run();
+  for (int i = 1; i <= TRIED_ADDRESSES && same; i++) {
+    heap.address_shift = mix(i) % (3 * ITEMS);
+    same = execute(scenario, FIRST) && run.path == path && !missed_observation();
+  }
+  heap.address_shift = 0;
+  return same;
+}
+
+void expect_last_run(void) {
+  memcpy(&expected, observer.current,
+         (byte *)&observer.current->all[observer.current->count] - (byte *)observer.current);
+}
+
+const struct observation *missed_observation(void) {
+  for (int i = 0; i < expected.count; i++) {
+    if (!is_repeated(&expected.all[i], observer.current)) {
+      return &expected.all[i];
+    }
+  }
+  for (const struct observation *each = observer.current->all;
+       each < observer.current->all + observer.current->count; each++) {
+    if ((each->kind == SHOWS_THROWS || each->kind == SHOWS_CALLS) && !is_repeated(each, &expected)) {
+      return each;
+    }
+  }
+  return 0;
 }

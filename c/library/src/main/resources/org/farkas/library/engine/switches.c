@@ -8,6 +8,7 @@ EXPORTED int farkas_mutating;
 
 void prepare_switches(void) {
   switches.nearness = calloc(switches.mutant_count, 1);
+  switches.killed = calloc(switches.mutant_count, sizeof *switches.killed);
   switches.reached = calloc(switches.mutant_count, sizeof *switches.reached);
 }
 
@@ -20,7 +21,6 @@ EXPORTED _Bool __farkas_switch_on(int number) {
     fail(UNUSABLE, 0);
   }
   if (number == switches.active) {
-    switches.first_step = MIN(switches.first_step, run.step);
     return 1;
   }
   if (switches.active == NO_MUTANT && number < switches.mutant_count

@@ -22,7 +22,7 @@ struct switches {
   int mutant_count;
   struct mutant *mutants; /* They lie in shared memory. */
   int active;
-  int first_step; /* This step has first reached the active mutant. */
+  int *killed; /* It has room for the mutants that one scenario kills. */
 
   /* The last run without a mutant has reached these living mutants. */
   int reached_count;

@@ -2,28 +2,23 @@
 
 #include "calls.h"
 #include "corpus.h"
-#include "faults.h"
 #include "feedback.h"
 #include "input.h"
 #include "model.h"
-#include "mutants.h"
-#include "observations.h"
 #include "output.h"
 #include "random.h"
 #include "release.h"
 #include "run.h"
-#include "scenario.h"
 #include "search.h"
-#include "selection.h"
 #include "shared.h"
 #include "stability.h"
-#include "success.h"
 #include "switches.h"
+#include "trimming.h"
 #include "workers.h"
 
 enum {
   DIFFERENCES_PER_CALL = 2,
-  SHRINK_PICKS = 40, /* Shrinking a difference may take the work of so many picks. */
+  TRIM_PICKS = 20, /* Trimming a difference may take the work of so many picks. */
 };
 
 /* A difference is a fault of the new version or another value, in the step with this index. */
@@ -38,7 +33,7 @@ static int runs_on_new(const struct scenario *scenario) {
   int passes = execute(&same, FIRST);
   farkas_mutating = 0;
   new_faults = !passes && run.fault <= INVALID_FREE;
-  differing_step = MIN(run.step, scenario->count - 1);
+  differing_step = MAX(MIN(run.step, body_size(scenario) - 1), 0);
   return passes && same.count == scenario->count;
 }
 
@@ -49,21 +44,11 @@ static int differs_from_last_run(const struct scenario *scenario) {
   if (!runs_on_new(scenario)) {
     return new_faults;
   }
-  for (int i = 0; i < expected.count; i++) {
-    const struct observation *each = &expected.all[i];
-    if (!is_shown_again(each)) {
-      differing_step = MIN(each->step, scenario->count - 1);
-      return 1;
-    }
+  const struct observation *missed = missed_observation();
+  if (missed) {
+    differing_step = MAX(MIN(missed->step, body_size(scenario) - 1), 0);
   }
-  for (const struct observation *each = observer.current->all;
-       each < observer.current->all + observer.current->count; each++) {
-    if (each->kind == THROWS && !is_repeated(each, &expected)) {
-      differing_step = each->step;
-      return 1;
-    }
-  }
-  return 0;
+  return missed != 0;
 }
 
 /* The number of a failing allocation or callback may mean another one in the new version. */
@@ -73,13 +58,17 @@ static int differs(struct scenario *scenario) {
       return 0;
     }
   }
-  return scenario->count && execute(scenario, FIRST) && scenario->count && !run.oddities
+  return scenario->count && execute_observed(scenario, FIRST) && scenario->count && !run.oddities
          && differs_from_last_run(scenario);
 }
 
-static int differs_for_certain(struct scenario *scenario) {
+int differs_for_certain(struct scenario *scenario, int by_fault) {
   return differs(scenario) && is_stable(scenario) && differs_from_last_run(scenario)
-         && new_faults == wants_fault;
+         && new_faults == by_fault;
+}
+
+static int still_differs(struct scenario *scenario) {
+  return differs_for_certain(scenario, wants_fault);
 }
 
 void compare_versions(const struct scenario *given) {
@@ -87,10 +76,6 @@ void compare_versions(const struct scenario *given) {
   int was_mutating = farkas_mutating;
   farkas_mutating = 0;
   copy(&scenario, given);
-  if (one_in(3)) {
-    scenario.count = body_size(&scenario);
-    append_observer(&scenario);
-  }
   if (differs(&scenario)) {
     struct operation *called = operation_of(&scenario.steps[differing_step]);
     wants_fault = new_faults;
@@ -98,11 +83,10 @@ void compare_versions(const struct scenario *given) {
     int is_examined =
         called->differences[wants_fault] < DIFFERENCES_PER_CALL && one_in(1 + *tries * *tries / 4);
     *tries += is_examined;
-    if (is_examined && add_releases(&scenario) && differs_for_certain(&scenario)) {
-      start_shrinking(differs_for_certain, SHRINK_PICKS * WORK_PER_PICK);
-      shrink_all(&scenario);
-      if (differs_for_certain(&scenario) && is_stable(&scenario)) {
-        print_test(&scenario, differing_step, NEXT(shared->next_test), 0);
+    if (is_examined && add_releases(&scenario) && still_differs(&scenario)) {
+      trim(&scenario, still_differs, TRIM_PICKS * WORK_PER_PICK);
+      if (still_differs(&scenario) && is_stable(&scenario)) {
+        print_row(&scenario, wants_fault, &(struct kills){0});
         if (called->differences[wants_fault]++ == 0) {
           shared->end = now_millis() + settings.search_millis / 4;
         }
@@ -114,7 +98,7 @@ void compare_versions(const struct scenario *given) {
 
 void search_differences(void) {
   static struct scenario scenario;
-  for (int next; (next = NEXT(shared->next_challenger)) < seeds.count
+  for (int next; (next = NEXT(shared->next_run)) < seeds.count
                  && now_millis() < settings.search_millis / 2;) {
     make_seed(&scenario, next);
     consider(&scenario);

@@ -1,17 +1,20 @@
-/*
- * Compares two versions of a library. The second copy holds the new one, whose slots follow those
- * of the old. Both guide the search, and every scenario runs on both.
- */
+/* Compares two versions of a library. The second copy of the library is the new one. */
 #ifndef FARKAS_VERSIONS_H
 #define FARKAS_VERSIONS_H
 
 #include "base.h"
 #include "scenario.h"
 
-/* Runs a scenario on both versions, and prints it as a test if they differ. */
+/*
+ * Tells whether the versions differ on a stable scenario: with `by_fault` by a fault of the new
+ * one, and otherwise by a value.
+ */
+int differs_for_certain(struct scenario *scenario, int by_fault);
+
+/* Prints a trimmed form of a scenario if the versions differ on it, a few for each function. */
 void compare_versions(const struct scenario *given);
 
-/* The seeds are the committed tests, so they come first. */
+/* Runs the committed scenarios first, and then the search. */
 void search_differences(void);
 
 #endif

@@ -33,6 +33,7 @@ int on_all_workers(void (*work)(void)) {
         prepare_worker_folders();
         save_system_state();
         work();
+        now_millis();
         _exit(0);
       }
     }
@@ -44,26 +45,32 @@ int on_all_workers(void (*work)(void)) {
   return restarts;
 }
 
-long now_millis(void) {
-  static long start;
+static long clock_start;
+
+static long read_clock(void) {
   struct timespec time;
+  if (settings.counted) {
+    return shared->work / WORK_PER_MILLI;
+  }
+  clock_gettime(CLOCK_MONOTONIC, &time);
+  return time.tv_sec * 1000 + time.tv_nsec / 1000000;
+}
+
+void start_clock(void) {
+  clock_start = read_clock();
+}
+
+long now_millis(void) {
   if (worker.stuck_seconds) {
     alarm(worker.stuck_seconds);
   }
   __sync_fetch_and_add(&shared->work, worker.unshared_work);
   worker.unshared_work = 0;
-  if (settings.counted) {
-    return shared->work / WORK_PER_MILLI;
-  }
-  clock_gettime(CLOCK_MONOTONIC, &time);
-  long now = time.tv_sec * 1000 + time.tv_nsec / 1000000;
-  if (!start) {
-    start = now;
-  }
-  return now - start;
+  return read_clock() - clock_start;
 }
 
-long usable_millis(long tests) {
+/* Returns the time for all phases that the trial of so many tests leaves. */
+static long usable_millis(long tests) {
   return MAX(settings.deadline_millis - tests * settings.millis_per_test,
              settings.deadline_millis / 3);
 }

@@ -20,16 +20,15 @@ extern struct worker worker;
 /* Runs a function in each worker, and replaces those that die. Returns the number of restarts. */
 int on_all_workers(void (*work)(void));
 
+void start_clock(void);
+
 /*
- * Returns the time since its first call. It also shares the work done, and shows that the worker is
+ * Returns the time since the clock was started. It also shares the work done, and shows that the worker is
  * not stuck.
  */
 long now_millis(void);
 
-/* Returns the time for all phases that the trial of so many tests leaves. */
-long usable_millis(long tests);
-
-/* Returns a phase's part of that time, which is less than it asks for if the phases do not fit. */
+/* Returns the time of a phase, which is less than it asks for if the trial of the tests needs it. */
 long shortened(long millis, long tests);
 
 #endif

@@ -7,5 +7,3 @@ static __attribute__((unused)) void farkas_fail_allocation(int number)
     farkas_failing = &failing;
     farkas_failing_count = 1;
 }
-
-#define expect_no_leaks() expect_int(farkas_free_blocks(), 0)

@@ -136,7 +136,10 @@ static void keeps_large_json_whole(void) {
   }
   json_end_array(&writer);
   EXPECT(writer.size > 16 << 20);
-  char *source = json_read_all(fmemopen(writer.buffer, writer.size, "r"));
+  int file = fileno(tmpfile());
+  json_print_line(&writer, file);
+  lseek(file, 0, SEEK_SET);
+  char *source = json_read_line(file);
   EXPECT(json_parse(source)->count == STRINGS);
 }
 

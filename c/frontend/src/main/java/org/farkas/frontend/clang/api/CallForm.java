@@ -1,6 +1,8 @@
 package org.farkas.frontend.clang.api;
 
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -49,6 +51,9 @@ public sealed interface CallForm {
   /** Counts the elements between two iterators of an object. */
   record Range(String begin, String end) implements CallForm {}
 
+  /** An expression in which {@code $n} stands for an operand. */
+  record Template(String code) implements CallForm {}
+
   /** Initialises a callback. */
   record Lambda(String code) implements CallForm {}
 
@@ -78,6 +83,10 @@ public sealed interface CallForm {
       case Range(String begin, String end) ->
           "std::distance(%s(), %s())"
               .formatted(all.getFirst().member(begin), all.getFirst().member(end));
+      case Template(String code) ->
+          Pattern.compile("\\$(\\d)")
+              .matcher(code)
+              .replaceAll(it -> Matcher.quoteReplacement(all.get(Integer.parseInt(it.group(1))).beforeBracket()));
       case Lambda(String code) -> "(" + code + ")";
       case Plain.PARENTHESES -> all.isEmpty() ? "" : "(" + listed(all, 0) + ")";
       case Plain.BRACES -> "{" + listed(all, 0) + "}";
@@ -99,7 +108,7 @@ public sealed interface CallForm {
   /** Whether it can be a statement without a cast to {@code void}. */
   default boolean standsAlone() {
     return switch (this) {
-      case Function _, Method _, Assignment _ -> true;
+      case Function _, Method _, Assignment _, Template _ -> true;
       case Plain.INVOCATION, Plain.DELETION -> true;
       case Operator(String sign) ->
           sign.endsWith("=") && !List.of("==", "!=", "<=", ">=").contains(sign);

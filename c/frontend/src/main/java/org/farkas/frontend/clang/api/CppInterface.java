@@ -80,6 +80,8 @@ public record CppInterface(
     HELPER,
     /** Gives a member variable or a standard object a value of the test, which needs no check. */
     SET_UP,
+    /** Reads a part of a standard object that only exists in some states, so only views call it. */
+    VIEW,
     FIXTURE,
     RELEASE
   }

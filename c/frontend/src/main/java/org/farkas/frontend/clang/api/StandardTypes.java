@@ -28,7 +28,10 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
   private static final String SET = "std::(unordered_)?(multi)?set";
   private static final String STREAM = "std::(i|o|io|istring|ostring|string)stream";
   private static final String OTHER =
-      "std::(array|pair|tuple|complex|optional|variant|function|chrono::(duration|time_point))";
+      "std::(array|pair|tuple|complex|optional|expected|span|variant|function|chrono::(duration|time_point))";
+  private static final String ORDERING = "std::(strong|weak|partial)_ordering";
+  private static final String ORDERING_TEXT =
+      "std::string($0 < 0 ? \"less\" : $0 > 0 ? \"greater\" : $0 == 0 ? \"equal\" : \"unordered\")";
   private static final CType.Int SIZE =
       new CType.Int("unsigned long", Long.SIZE, false, CType.IntKind.OTHER, Long.BYTES);
   private static final CType.Int BOOL =
@@ -36,7 +39,7 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
 
   static boolean isKnown(CXType type) {
     return CppTypes.text(type).isPresent()
-        || ValueReader.spelled(type).matches(STREAM)
+        || ValueReader.spelled(type).matches(STREAM + "|" + ORDERING)
         || CppTypes.isOwner(type)
         || CppTypes.template(type).matches(String.join("|", SEQUENCE, SET, CppTypes.MAP, OTHER));
   }
@@ -47,6 +50,9 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     String template = CppTypes.template(type);
     if (name.matches(STREAM)) {
       addStreams();
+      return;
+    } else if (name.matches(ORDERING)) {
+      define(name, ORDERING_TEXT, List.of());
       return;
     }
     String text =
@@ -63,6 +69,10 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
       addOwner(name, CppTypes.argument(type, 0));
     } else if (CppTypes.text(type).isPresent()) {
       construct(name, Plain.PARENTHESES, values.literal("text", type).stream().toList());
+    } else if (template.equals("std::span")) {
+      addSpan(name, type);
+    } else if (template.equals("std::expected")) {
+      addExpected(name, type);
     } else if (template.matches(String.join("|", SEQUENCE, SET, CppTypes.MAP, "std::array"))) {
       addContainer(name, type);
     } else {
@@ -76,7 +86,7 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     if (type.kind() != CXType_Record || CppTypes.text(type).isPresent()) {
       return type.kind() == CXType_Record || values.number(type).isPresent();
     }
-    return template.matches("std::(vector|deque|list|array|(multi)?(set|map)|pair)")
+    return template.matches("std::(vector|deque|list|array|span|(multi)?(set|map)|pair)")
         && (template.equals("std::pair") ? CppTypes.components(type) : CppTypes.item(type))
             .stream().allMatch(this::isPrintable);
   }
@@ -143,13 +153,17 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     define("std::istream", "", List.of());
     define("std::ostream", "", List.of());
     define("std::iostream", "", List.of("std::istream", "std::ostream"));
-    define("std::istringstream", "", List.of("std::istream"));
+    define("std::istringstream", "std::string($0.fail() ? \"fail\" : $0.eof() ? \"eof\" : \"good\")", List.of("std::istream"));
     define("std::ostringstream", "$0.str()", List.of("std::ostream"));
     define(
         "std::stringstream", "$0.str()", List.of("std::istream", "std::ostream", "std::iostream"));
     construct("std::istringstream", Plain.PARENTHESES, List.of(ValueReader.text("text")));
     construct("std::ostringstream", Plain.PARENTHESES, List.of());
     construct("std::stringstream", Plain.PARENTHESES, List.of());
+    for (String flag : List.of("showpos", "hex", "boolalpha", "fixed", "uppercase")) {
+      Value stream = values.object(Call.RECEIVER, "std::ostream", Passing.REFERENCE, false);
+      calls.add(Call.setUp("std::" + flag, new CallForm.Template("$0 << std::" + flag), Value.NOTHING, stream));
+    }
   }
 
   /** The search finds out whether the pointer may own the object. */
@@ -175,6 +189,7 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
         part(name, "front", CppTypes.argument(type, 0));
         part(name, "back", CppTypes.argument(type, 0));
       }
+      addElements(name, type);
     }
     if (isArray || literal.isPresent()) {
       return;
@@ -191,6 +206,55 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
                     .ifPresent(it -> construct(name, Plain.BRACES, it));
               }
             });
+  }
+
+  /** A view reads the elements by their indexes. The order of a hash table is not defined. */
+  private void addElements(String name, CXType type) {
+    List<CXType> item = CppTypes.item(type);
+    for (int i = 0; i < item.size() && !name.startsWith("std::unordered_"); i++) {
+      String member = item.size() == 1 ? "at" : i == 0 ? "first" : "second";
+      String code = item.size() == 1 ? "*std::next($0.begin(), $1)" : "std::next($0.begin(), $1)->" + member;
+      viewPart(name, member, new CallForm.Template(code), item.get(i), List.of(ValueReader.number("index", SIZE)));
+    }
+  }
+
+  private void viewPart(String type, String name, CallForm form, CXType part, List<Value> arguments) {
+    Value result = values.result(part);
+    List<Value> all = new ArrayList<>(arguments);
+    all.addFirst(values.object(Call.RECEIVER, type, Passing.REFERENCE, true));
+    calls.add(
+        new Call(
+            type.replaceFirst("<.*", "") + "::" + name,
+            CppInterface.Kind.VIEW,
+            form,
+            all,
+            result.passing() == Passing.COPY ? values.object("", part, Passing.REFERENCE, true) : result,
+            false,
+            false));
+  }
+
+  private void addExpected(String name, CXType type) {
+    method(name, "has_value", ValueReader.number("", BOOL), List.of());
+    viewPart(name, "value", new CallForm.Operator("*"), CppTypes.argument(type, 0), List.of());
+    viewPart(name, "error", new CallForm.Method("error"), CppTypes.argument(type, 1), List.of());
+  }
+
+  /** A span of numbers or bytes refers to an array of the test. */
+  private void addSpan(String name, CXType type) {
+    CXType element = CppTypes.argument(type, 0);
+    boolean constant = CTypeReader.constant(element);
+    Optional<CType> number = values.number(element).map(it -> it instanceof CType.Enumeration each ? each.underlying() : it);
+    if (!isPrintable(type)) {
+      method(name, "size", ValueReader.number("", SIZE), List.of());
+      addElements(name, type);
+    }
+    if (number.isPresent() && !name.matches(".*, \\d{1,6}>")) {
+      String qualifier = constant ? "const " : "";
+      String held = number.get() instanceof CType.Int it ? it.spelling() : ValueReader.spelled(element);
+      Value data = new Value("data", new CType.Pointer(number.get(), constant, Long.BYTES), Passing.PLAIN, qualifier + held + " *");
+      String code = "(reinterpret_cast<%s%s *>($0), $1)".formatted(qualifier, ValueReader.spelled(element));
+      construct(name, new CallForm.Template(code), List.of(data, ValueReader.number("size", SIZE)));
+    }
   }
 
   private void addWrapper(String name, CXType type) {

@@ -25,6 +25,7 @@ import org.farkas.base.text.Include;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.TableSeeds;
 import org.farkas.library.api.UsageExamples;
@@ -34,9 +35,9 @@ import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.engine.SystemStubs;
-import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.LibraryCalls;
+import org.farkas.library.text.RowSheet;
 import org.farkas.library.text.SupportText;
-import org.farkas.library.text.TestStatements;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.FunctionInfo;
@@ -230,8 +231,14 @@ final class CLibrary extends OpenLibrary {
   }
 
   @Override
-  String statements(LibraryTest test) {
-    return TestStatements.of(api, test, false);
+  boolean checksLeaks() {
+    return redirects
+        && (externals.replacements.keySet().stream().anyMatch(Externals::isAllocator) || api.has(FakeFunction.Kind.ALLOCATE));
+  }
+
+  @Override
+  List<Path> headers() {
+    return exposed.headers();
   }
 
   @Override
@@ -281,13 +288,13 @@ final class CLibrary extends OpenLibrary {
   }
 
   @Override
-  Draft print(SequencedMap<String, LibraryTest> tests) {
-    return printer().print(tests);
+  Draft print(RowSheet sheet) {
+    return printer().print(sheet);
   }
 
   @Override
-  String printPlain(List<LibraryTest> tests) {
-    return printer().printPlain(tests);
+  String printPlain(RowSheet sheet) {
+    return printer().printPlain(sheet);
   }
 
   @Override
@@ -296,7 +303,7 @@ final class CLibrary extends OpenLibrary {
   }
 
   @Override
-  String printCalls(SequencedMap<String, LibraryTest> tests) {
+  String printCalls(SequencedMap<String, LibraryCalls> tests) {
     return printer().printCalls(tests);
   }
 

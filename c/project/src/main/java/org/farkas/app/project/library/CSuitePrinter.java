@@ -9,22 +9,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
+import org.farkas.base.text.CLexer;
 import org.farkas.emit.LinkedSuite;
 import org.farkas.emit.PlainStyle;
 import org.farkas.emit.SuiteStyle;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.syntax.CharacterText;
 import org.farkas.job.output.OutputFile;
-import org.farkas.library.api.FakeFunction;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.SystemStubs;
-import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.LibraryCalls;
+import org.farkas.library.text.RowSheet;
+import org.farkas.library.text.Statements;
 import org.farkas.library.text.SupportText;
-import org.farkas.library.text.TestStatements;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
@@ -83,7 +86,7 @@ record CSuitePrinter(CLibrary library) {
     return library.files.stream().map(library::suiteFlags).distinct().count() == 1;
   }
 
-  private LinkedSuite suite(List<LinkedSuite.Body> tests, Optional<? extends SuiteStyle> style) {
+  private LinkedSuite suite(Function<SupportText, String> definitions, Optional<? extends SuiteStyle> style) {
     List<String> first = flagsOf(library.files.getFirst());
     boolean alike = hasEqualFlags();
     List<OtherFile> others = new ArrayList<>();
@@ -109,24 +112,23 @@ record CSuitePrinter(CLibrary library) {
         library.unit,
         style,
         support.preamble(),
-        guard + support.forSuite(tests.stream().map(LinkedSuite.Body::statements).toList()),
+        guard + definitions.apply(support),
         support.resets(),
         others,
         first,
         library.externals.libraries);
   }
 
-  String printPlain(List<LibraryTest> tests) {
+  private static List<LinkedSuite.Body> bodies(RowSheet sheet) {
+    return sheet.tables().stream()
+        .map(it -> new LinkedSuite.Body(it.id(), RowSheet.indented(it.statements()), it.runsAlone()))
+        .toList();
+  }
+
+  String printPlain(RowSheet sheet) {
     List<LinkedSuite.Body> bodies =
-        IntStream.range(0, tests.size())
-            .mapToObj(
-                i ->
-                    new LinkedSuite.Body(
-                        Integer.toString(i + 1),
-                        TestStatements.of(library.api(), tests.get(i), false),
-                        false))
-            .toList();
-    return suite(bodies, Optional.of(new PlainStyle())).files(bodies).firstEntry().getValue();
+        bodies(sheet).stream().map(it -> new LinkedSuite.Body(it.id(), it.statements(), false)).toList();
+    return suite(it -> it.forRows(sheet, library.checksLeaks()), Optional.of(new PlainStyle())).files(bodies).firstEntry().getValue();
   }
 
   /** The tests folder does not have the present header of stubs yet. */
@@ -141,7 +143,7 @@ record CSuitePrinter(CLibrary library) {
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(library.context.scratch(), e);
     }
-    LinkedSuite suite = suite(List.of(), library.framework);
+    LinkedSuite suite = suite(_ -> "", library.framework);
     List<SuiteBuild.Part> parts = new ArrayList<>();
     parts.add(
         new SuiteBuild.Part(
@@ -161,7 +163,7 @@ record CSuitePrinter(CLibrary library) {
     return "-DFARKAS_PROJECT=" + CharacterText.string(library.context.root() + "/");
   }
 
-  String printCalls(SequencedMap<String, LibraryTest> tests) {
+  String printCalls(SequencedMap<String, LibraryCalls> tests) {
     // A stored scenario does not say whether it touches files.
     boolean opensFiles =
         library.externals.replacements.values().stream().anyMatch(SystemStubs::opensFiles);
@@ -171,35 +173,24 @@ record CSuitePrinter(CLibrary library) {
                 it ->
                     new LinkedSuite.Body(
                         it.getKey(),
-                        library.statements(
-                            LibraryTest.unchecked(
+                        RowSheet.indented(Statements.of(library.api(),
+                            new LibraryCalls(
                                 it.getValue().scenario(),
                                 opensFiles
                                     || library.isProgram
                                     || it.getValue().usesFolder()
-                                    || it.getValue().givesFiles())),
+                                    || it.getValue().givesFiles()))),
                         true))
             .toList();
-    return LibraryTest.asBytes(suite(bodies, library.framework).findings(bodies));
+    Set<String> words = bodies.stream().flatMap(it -> CLexer.words(it.statements()).stream()).collect(Collectors.toSet());
+    return LibraryCalls.asBytes(suite(it -> it.forCalls(words), library.framework).findings(bodies));
   }
 
-  Draft print(SequencedMap<String, LibraryTest> tests) {
-    boolean checksLeaks =
-        library.redirects
-            && (library.externals.replacements.keySet().stream().anyMatch(Externals::isAllocator)
-                || library.api().has(FakeFunction.Kind.ALLOCATE));
-    List<LinkedSuite.Body> bodies =
-        tests.entrySet().stream()
-            .map(
-                it ->
-                    new LinkedSuite.Body(
-                        it.getKey(),
-                        TestStatements.of(library.api(), it.getValue(), checksLeaks),
-                        it.getValue().keepsState()))
-            .toList();
-    LinkedSuite suite = suite(bodies, library.framework);
+  Draft print(RowSheet sheet) {
+    List<LinkedSuite.Body> bodies = bodies(sheet);
+    LinkedSuite suite = suite(it -> it.forRows(sheet, library.checksLeaks()), library.framework);
     SequencedMap<String, String> texts = suite.files(bodies);
-    texts.replaceAll((_, text) -> LibraryTest.asBytes(text));
+    texts.replaceAll((_, text) -> LibraryCalls.asBytes(text));
     SuiteBuild build =
         SuiteBuild.of(
                 suite.request(),

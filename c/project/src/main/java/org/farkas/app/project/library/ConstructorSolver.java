@@ -21,7 +21,7 @@ import org.farkas.criteria.Scope;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
-import org.farkas.library.engine.LibrarySearch;
+import org.farkas.library.text.LibraryCalls;
 import org.farkas.report.InputValue;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
@@ -166,7 +166,7 @@ record ConstructorSolver(CLibrary library) {
     steps.add(
         new Scenario.Operation(
             Scenario.Form.CALL, operation.name(), arguments, Optional.empty(), 1));
-    return LibrarySearch.scenario(steps, new LinkedHashMap<>());
+    return LibraryCalls.scenario(steps, new LinkedHashMap<>());
   }
 
   private static Optional<ScenarioValue> value(String path, Map<String, InputValue> inputs) {

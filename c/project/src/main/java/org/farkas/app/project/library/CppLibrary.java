@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.SuiteText;
@@ -23,6 +22,7 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
 import org.farkas.base.Shell;
+import org.farkas.base.text.CLexer;
 import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.PlainCpp;
@@ -40,15 +40,15 @@ import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.engine.ThunkObject;
-import org.farkas.library.text.CppStatements;
 import org.farkas.library.text.CppSupport;
-import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.LibraryCalls;
 import org.farkas.library.text.LinkedCppSuite;
+import org.farkas.library.text.RowSheet;
+import org.farkas.library.text.Statements;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.language.Language;
-import org.farkas.source.tree.Printer;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
@@ -117,7 +117,7 @@ final class CppLibrary extends OpenLibrary {
           ThunkObject.compile(
               declared.without(restricted(declared, wanted)),
               examples,
-              headers(),
+              markedHeaders(),
               context.newFolder());
       if (!thunks.lostClasses().isEmpty()) {
         context
@@ -168,7 +168,7 @@ final class CppLibrary extends OpenLibrary {
   }
 
   /** The public headers with the marks of their decisions. */
-  private ThunkObject.Headers headers() {
+  private ThunkObject.Headers markedHeaders() {
     int firstSlot = super.marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
     return measuredHeaders
         .map(
@@ -264,8 +264,8 @@ final class CppLibrary extends OpenLibrary {
   }
 
   @Override
-  String statements(LibraryTest test) {
-    return Printer.EXACT.body(CppStatements.of(api(), test));
+  List<Path> headers() {
+    return exposed.headers();
   }
 
   @Override
@@ -313,23 +313,6 @@ final class CppLibrary extends OpenLibrary {
     return program.engine(List.of(), toolchain);
   }
 
-  private List<LinkedCppSuite.Body> bodies(SequencedMap<String, LibraryTest> tests) {
-    return tests.entrySet().stream()
-        .map(
-            it ->
-                new LinkedCppSuite.Body(
-                    it.getKey(),
-                    CppStatements.of(api(), it.getValue()),
-                    it.getValue().keepsState()))
-        .toList();
-  }
-
-  private String support(List<LinkedCppSuite.Body> bodies) {
-    return CppSupport.forTests(
-        api().cpp().orElseThrow(),
-        bodies.stream().map(LinkedCppSuite.Body::plainText).collect(Collectors.joining()));
-  }
-
   private List<SuiteBuild.Part> sources() {
     return plainSources().stream().map(PlainObjects.Source::part).toList();
   }
@@ -372,11 +355,10 @@ final class CppLibrary extends OpenLibrary {
   }
 
   @Override
-  Draft print(SequencedMap<String, LibraryTest> tests) {
-    List<LinkedCppSuite.Body> bodies = bodies(tests);
+  Draft print(RowSheet sheet) {
     return new Draft(
         new SuiteText(
-            Map.of(suite.fileName(), LibraryTest.asBytes(suite.text(bodies, support(bodies))))),
+            Map.of(suite.fileName(), LibraryCalls.asBytes(suite.text(api().cpp().orElseThrow(), sheet)))),
         build(
             suite.fileName(),
             suite.catchStyle().map(CatchStyle::flag).stream().toList(),
@@ -385,16 +367,8 @@ final class CppLibrary extends OpenLibrary {
   }
 
   @Override
-  String printPlain(List<LibraryTest> tests) {
-    List<LinkedCppSuite.Body> bodies =
-        IntStream.range(0, tests.size())
-            .mapToObj(
-                i ->
-                    new LinkedCppSuite.Body(
-                        Integer.toString(i + 1), CppStatements.of(api(), tests.get(i)), false))
-            .toList();
-    return new LinkedCppSuite(unit, Optional.empty(), suite.includes(), suite.missing())
-        .text(bodies, support(bodies));
+  String printPlain(RowSheet sheet) {
+    return new LinkedCppSuite(unit, Optional.empty(), suite.includes(), suite.missing()).text(api().cpp().orElseThrow(), sheet);
   }
 
   @Override
@@ -408,8 +382,12 @@ final class CppLibrary extends OpenLibrary {
   }
 
   @Override
-  String printCalls(SequencedMap<String, LibraryTest> tests) {
-    List<LinkedCppSuite.Body> bodies = bodies(tests);
+  String printCalls(SequencedMap<String, LibraryCalls> tests) {
+    List<LinkedCppSuite.Body> bodies =
+        tests.entrySet().stream()
+            .map(it -> new LinkedCppSuite.Body(it.getKey(), RowSheet.indented(Statements.of(api(), it.getValue())), true))
+            .toList();
+    Set<String> words = bodies.stream().flatMap(it -> CLexer.words(it.statements()).stream()).collect(Collectors.toSet());
     String program = "findings_" + unit;
     String command =
         Stream.of(
@@ -421,7 +399,7 @@ final class CppLibrary extends OpenLibrary {
             .flatMap(List::stream)
             .map(Shell::word)
             .collect(Collectors.joining(" "));
-    return LibraryTest.asBytes(suite.findings(bodies, support(bodies), command));
+    return LibraryCalls.asBytes(suite.findings(bodies, CppSupport.forCalls(api().cpp().orElseThrow(), words), command));
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.farkas.app.project.library;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,11 +14,16 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.library.engine.FaultRun;
-import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.Identifiers;
+import org.farkas.library.text.LibraryCalls;
+import org.farkas.library.text.RowPrinter;
+import org.farkas.library.text.RowSheet;
 import org.farkas.report.TestOutcome;
+import org.farkas.rows.Row;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
@@ -88,89 +94,96 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
   }
 
   /** Only the printed tests count: they pass on the old version, and fail or fault on the new. */
-  private static Optional<LibraryComparison> compare(
-      OpenLibrary old, OpenLibrary current, SequencedMap<String, LibraryTest> tests)
+  private static Optional<LibraryComparison> compare(OpenLibrary old, OpenLibrary current, LibraryVersions.Suspects suspects)
       throws IOException {
-    tests.keySet().retainAll(fitting(tests, current).keySet());
-    if (tests.isEmpty()) {
+    RowPrinter.Source source = suspects.source();
+    List<Row> rows =
+        suspects.rows().stream().filter(it -> source.scenarioOf(it).operations().stream().allMatch(new LibraryFaults(current)::fits)).toList();
+    if (rows.isEmpty()) {
       return Optional.empty();
     }
-    Draft printed = withHeader(old.print(tests));
-    Set<String> passed = new LibraryTrial(old, printed).run(printed).slots().keySet();
-    Draft suite = withHeader(current.print(new LinkedHashMap<>())).with(printed.text());
-    Map<String, Failure> failures = new LinkedHashMap<>();
-    FaultRun.of(current.buildChecked(current.printCalls(fitting(tests, current))))
-        .forEach(
-            (finding, runs) -> {
-              FaultRun run =
-                  runs.stream()
-                      .filter(
-                          it ->
-                              it.passed()
-                                  .filter(each -> each.site().fault().isAlwaysTolerated())
-                                  .isEmpty())
-                      .findFirst()
-                      .orElse(null);
-              if (run == null) {
-                return;
-              }
-              String name = finding.replaceFirst("^finding_", "");
-              String line =
-                  run.frames().stream().findFirst().map(it -> " at line " + it.line()).orElse("");
-              Optional.ofNullable(tests.get(name))
-                  .map(
-                      it ->
-                          failure(
-                              old,
-                              it,
-                              new TestOutcome.Difference(
-                                  "", "a normal return", run.kind().label() + line),
-                              true))
-                  .ifPresent(it -> failures.put("test_" + name, it));
-            });
-    Draft linked =
-        new Draft(
-            suite.text(),
-            suite.build().withObjects(current.plainObjects(suite), false),
-            suite.others());
-    for (TestOutcome outcome :
-        linked.run(current.context.layout(), current.context.whole(), _ -> false).failures()) {
-      String name = suite.text().titled(outcome.title()).orElse("");
-      LibraryTest test = tests.get(name.replaceFirst("^test_", ""));
-      if (test != null
-          && !outcome.differences().isEmpty()
-          && !outcome.differences().getFirst().what().contains("farkas_free_blocks")) {
-        failures.putIfAbsent(name, failure(old, test, outcome.differences().getFirst(), false));
-      }
+    RowSheet sheet = recorded(old, oneTestEach(NewRows.print(source, rows, SuiteText.EMPTY, false, old.checksLeaks())));
+    SequencedMap<String, LibraryCalls> calls = new LinkedHashMap<>();
+    for (RowSheet.Table each : sheet.tables()) {
+      Row row = each.entries().getFirst().row();
+      calls.put(each.id(), new LibraryCalls(source.scenarioOf(row), row.has(Row.Trait.USES_FOLDER)));
     }
-    failures.keySet().retainAll(passed);
-    Set<String> others = new HashSet<>(suite.text().tests());
-    others.removeAll(failures.keySet());
+    if (calls.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, TestOutcome.Difference> faults = faults(current, calls);
+    Draft suite = withHeader(current.print(RowSheet.EMPTY)).with(old.print(sheet).text());
+    RowRecording now = RowRecording.of(new LibraryTrial(current, suite), suite, Set.copyOf(suite.text().tests()));
+    List<Failure> failures = new ArrayList<>();
+    List<RowSheet.Table> failing = new ArrayList<>();
+    for (RowSheet.Table each : sheet.tables()) {
+      RowSheet.Entry entry = each.entries().getFirst();
+      String expected = entry.expected().orElse("");
+      Scenario scenario = source.scenarioOf(entry.row());
+      Optional.ofNullable(faults.get(each.id()))
+          .or(
+              () ->
+                  now.of(each.name()).stream()
+                      .flatMap(Optional::stream)
+                      .map(it -> it.replaceFirst(" ?leaks memory$", ""))
+                      .filter(it -> !it.equals(expected))
+                      .map(it -> new TestOutcome.Difference("", plain(expected), plain(it)))
+                      .findFirst())
+          .ifPresent(
+              it -> {
+                failing.add(each);
+                failures.add(new Failure(entry.function(), LibraryVersions.called(scenario), old.inOneLine(scenario), it, faults.containsKey(each.id())));
+              });
+    }
     return failures.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            new LibraryComparison(
-                suite.with(suite.text().without(others)), List.copyOf(failures.values())));
+        : Optional.of(new LibraryComparison(suite.with(old.print(sheet.with(failing)).text()), failures));
   }
 
-  /** Without their checks, the tests whose calls the new version has, with the same parameters. */
-  private static SequencedMap<String, LibraryTest> fitting(
-      Map<String, LibraryTest> tests, OpenLibrary current) {
-    SequencedMap<String, LibraryTest> kept = new LinkedHashMap<>(tests);
-    kept.values()
-        .removeIf(
-            it -> !it.scenario().operations().stream().allMatch(new LibraryFaults(current)::fits));
-    kept.replaceAll((_, it) -> LibraryTest.unchecked(it.scenario(), it.usesFolder()));
-    return kept;
+  /** The text of a row with escapes, but without quotes. */
+  private static String plain(String text) {
+    String quoted = RowLines.quoted(text);
+    return text.isEmpty() ? "nothing" : quoted.substring(1, quoted.length() - 1);
   }
 
-  private static Failure failure(
-      OpenLibrary old, LibraryTest test, TestOutcome.Difference difference, boolean faults) {
-    return new Failure(
-        test.function(),
-        LibraryVersions.called(test),
-        old.inOneLine(test.scenario()),
-        difference,
-        faults);
+  /** A row that faults in the new version must not hide the results of others. */
+  private static RowSheet oneTestEach(RowSheet sheet) {
+    Set<String> ids = new HashSet<>();
+    return sheet.with(
+        sheet
+            .entries()
+            .map(it -> new RowSheet.Table(RowPrinter.freeId(Identifiers.ofFunction(it.function()), id -> !ids.add(id)), List.of(it)))
+            .toList());
+  }
+
+  /** The rows that pass on a version, with their results. */
+  private static RowSheet recorded(OpenLibrary library, RowSheet sheet) {
+    Draft printed = withHeader(library.print(sheet));
+    RowRecording recording = RowRecording.of(new LibraryTrial(library, printed), printed, Set.copyOf(printed.text().tests()));
+    return sheet.with(
+        sheet.tables().stream()
+            .filter(it -> recording.trial().slots().containsKey(it.name()))
+            .map(
+                it ->
+                    it.with(recording.of(it.name()).stream().filter(Optional::isPresent).map(it.entries().getFirst()::expecting).toList()))
+            .toList());
+  }
+
+  /** By the name of some calls, the fault in which they end. */
+  private static Map<String, TestOutcome.Difference> faults(OpenLibrary library, SequencedMap<String, LibraryCalls> calls)
+      throws IOException {
+    Map<String, TestOutcome.Difference> all = new HashMap<>();
+    FaultRun.of(library.buildChecked(library.printCalls(calls)))
+        .forEach(
+            (finding, runs) ->
+                runs.stream()
+                    .filter(it -> it.passed().filter(each -> each.site().fault().isAlwaysTolerated()).isEmpty())
+                    .findFirst()
+                    .ifPresent(
+                        run -> {
+                          String line = run.frames().stream().findFirst().map(it -> " at line " + it.line()).orElse("");
+                          all.put(finding.replaceFirst("^finding_", ""), new TestOutcome.Difference("", "a normal return", run.kind().label() + line));
+                        }));
+    return all;
   }
 }

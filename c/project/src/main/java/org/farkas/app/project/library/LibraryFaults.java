@@ -32,8 +32,8 @@ import org.farkas.library.api.FakeFunction;
 import org.farkas.library.engine.FaultRun;
 import org.farkas.library.engine.PassableFault;
 import org.farkas.library.engine.PassedFault;
-import org.farkas.library.text.LibraryTest;
-import org.farkas.library.text.TestTitles;
+import org.farkas.library.text.Identifiers;
+import org.farkas.library.text.LibraryCalls;
 import org.farkas.replay.store.CompactScenario;
 import org.farkas.report.ModuleReport.Rank;
 import org.farkas.report.ModuleReport.RankedFinding;
@@ -67,18 +67,18 @@ record LibraryFaults(OpenLibrary library) {
   /** The findings among some new faults and those of earlier runs, one for each line. */
   List<RankedFinding> confirm(List<Scenario> fresh) throws IOException {
     LibraryContext context = library.context;
-    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
+    SequencedMap<String, LibraryCalls> tests = new LinkedHashMap<>();
     Stream.concat(
             RecordJson.tree(context.layout().resolve(scenarios()))
                 .valueStream()
                 .flatMap(it -> CompactScenario.read(it, "").stream()),
             fresh.stream())
         .filter(it -> !it.operations().isEmpty() && it.operations().stream().allMatch(this::fits))
-        .map(LibraryTest::unchecked)
+        .map(LibraryCalls::of)
         .forEach(
             it ->
                 tests.put(
-                    TestTitles.identifier(it.function()) + "_" + it.scenario().id().substring(0, 6),
+                    Identifiers.ofFunction(it.function()) + "_" + it.scenario().id().substring(0, 6),
                     it));
     if (tests.isEmpty()) {
       return List.of();
@@ -86,7 +86,7 @@ record LibraryFaults(OpenLibrary library) {
     String text = library.printCalls(tests);
     Map<String, List<FaultRun>> runs = FaultRun.of(library.buildChecked(text));
     Map<SourceSpan, RankedFinding> best = new TreeMap<>();
-    Map<RankedFinding, LibraryTest> shownBy = new HashMap<>();
+    Map<RankedFinding, LibraryCalls> shownBy = new HashMap<>();
     tests.forEach(
         (name, test) ->
             runs.getOrDefault("finding_" + name, List.of()).stream()
@@ -122,7 +122,7 @@ record LibraryFaults(OpenLibrary library) {
         .isPresent();
   }
 
-  private void store(SequencedMap<String, LibraryTest> tests) {
+  private void store(SequencedMap<String, LibraryCalls> tests) {
     EditableFiles files = library.context.files();
     boolean commits = library.context.options().writesSuites();
     if (tests.isEmpty()) {
@@ -147,7 +147,7 @@ record LibraryFaults(OpenLibrary library) {
     return ("at_" + where.file() + "_" + where.line()).replaceAll("\\W", "_");
   }
 
-  private Optional<RankedFinding> finding(LibraryTest test, FaultRun run) {
+  private Optional<RankedFinding> finding(LibraryCalls test, FaultRun run) {
     Optional<PassableFault> passed = run.passed().map(it -> it.site().fault());
     return run.frames().stream()
         // Current sanitizers accept this too.
@@ -184,7 +184,7 @@ record LibraryFaults(OpenLibrary library) {
                         + name(library.context.layout().portable(it))));
   }
 
-  private String calls(LibraryTest test) {
+  private String calls(LibraryCalls test) {
     String text = library.inOneLine(test.scenario());
     return test.scenario().operations().size() == 1
             && text.length() <= MAX_SHOWN_CALL

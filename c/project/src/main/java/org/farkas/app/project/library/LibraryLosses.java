@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.library.api.ApiParameter;
@@ -17,9 +18,9 @@ import org.farkas.library.api.LibraryApi;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.library.engine.LossCause;
-import org.farkas.library.text.LibraryTest;
 import org.farkas.report.LibraryFunnel;
-import org.farkas.testcase.scenario.Scenario;
+import org.farkas.rows.Row;
+import org.farkas.rows.Step;
 import org.jspecify.annotations.NullMarked;
 
 /** Says which public functions a search could not call, and what keeps tests from which targets. */
@@ -45,26 +46,18 @@ final class LibraryLosses {
     this.covered = covered;
   }
 
-  /**
-   * The outcome of each public function, and the losses.
-   *
-   * @param tests all that the suite has
-   * @param successes for each scenario, the operations that it calls successfully
-   */
-  LibraryFunnel funnel(Collection<LibraryTest> tests, Map<Scenario, Set<String>> successes) {
-    return new LibraryFunnel(functions(tests, successes), losses());
+  /** The outcome of each public function, and the losses. The suite has only these rows. */
+  LibraryFunnel funnel(Collection<Row> rows) {
+    return new LibraryFunnel(functions(rows), losses());
   }
 
-  private List<LibraryFunnel.Function> functions(
-      Collection<LibraryTest> tests, Map<Scenario, Set<String>> successes) {
-    Set<String> called =
-        tests.stream()
-            .flatMap(it -> it.scenario().operations().stream())
-            .map(Scenario.Operation::name)
-            .collect(Collectors.toSet());
+  private List<LibraryFunnel.Function> functions(Collection<Row> rows) {
+    Function<Integer, String> name = it -> library.api().operations().get(it).name();
+    Set<String> called = rows.stream().flatMap(it -> it.steps().stream()).map(Step::operation).map(name).collect(Collectors.toSet());
     Set<String> succeeded =
-        tests.stream()
-            .flatMap(it -> successes.getOrDefault(it.scenario(), Set.of()).stream())
+        rows.stream()
+            .flatMap(it -> it.successes().stream())
+            .map(name)
             .flatMap(
                 it ->
                     Stream.concat(

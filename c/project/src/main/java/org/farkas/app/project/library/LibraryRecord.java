@@ -1,16 +1,12 @@
 package org.farkas.app.project.library;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -25,13 +21,10 @@ import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFile;
-import org.farkas.library.engine.LibrarySearch;
-import org.farkas.library.text.LibraryTest;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.SwitchInfo;
 import org.farkas.replay.store.CompactScenario;
 import org.farkas.testcase.scenario.Scenario;
-import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
 
 /** The record of a library suite while a run changes it. */
@@ -116,62 +109,15 @@ final class LibraryRecord {
         .findFirst();
   }
 
-  Optional<Scenario> scenarioOf(String test) {
+  /** The scenarios of the rows of a stored test. */
+  List<Scenario> scenariosOf(String test) {
     return before.sections().stream()
         .flatMap(
             it ->
                 it.entries().stream()
                     .filter(each -> each.name().equals(test))
-                    .flatMap(
-                        each ->
-                            CompactScenario.read(each.scenario(), it.function().name()).stream()))
-        .findFirst();
-  }
-
-  /** Some stored tests with today's results, by their names without the prefix. */
-  SequencedMap<String, LibraryTest> replayed(Set<String> names, LibrarySeeds seeds)
-      throws IOException {
-    List<String> known = names.stream().filter(it -> scenarioOf(it).isPresent()).sorted().toList();
-    Path engine = library.engine();
-    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
-    Map<String, LibraryTest> runs = new HashMap<>();
-    LibrarySearch.run(
-            engine,
-            library.api(),
-            seeds.replay(known.stream().flatMap(it -> scenarioOf(it).stream()).toList()))
-        .tests()
-        .forEach(it -> runs.put(callsOf(it.scenario()), it));
-    for (String name : known) {
-      Optional.ofNullable(runs.get(callsOf(scenarioOf(name).orElseThrow())))
-          .map(it -> it.about(functionOf(name).orElseThrow()))
-          .filter(LibraryTest::checksSomething)
-          .ifPresent(it -> tests.put(name.replaceFirst("^test_", ""), it));
-    }
-    return tests;
-  }
-
-  /** Whether a result has a variable depends on its checks. */
-  private static String callsOf(Scenario scenario) {
-    return scenario.operations().stream()
-            .map(it -> it.name() + it.overload() + it.times() + givenArguments(it))
-            .toList()
-        + ""
-        + new TreeMap<>(scenario.objects());
-  }
-
-  /** A structure may have gained members, which are zero. */
-  private static Map<String, ScenarioValue> givenArguments(Scenario.Operation step) {
-    Map<String, ScenarioValue> all = new TreeMap<>(step.arguments());
-    if (step.form() == Scenario.Form.CONSTRUCT) {
-      all.values()
-          .removeIf(
-              it ->
-                  it instanceof ScenarioValue.Null
-                      || (it instanceof ScenarioValue.Scalar(String text)
-                          && text.matches("0(\\.0)?"))
-                      || (it instanceof ScenarioValue.Text text && text.text().isEmpty()));
-    }
-    return all;
+                    .flatMap(each -> CompactScenario.read(each.scenario(), it.function().name()).stream()))
+        .toList();
   }
 
   Stream<Scenario> scenarios() {
@@ -188,18 +134,20 @@ final class LibraryRecord {
     }
   }
 
-  /** Returns false if the suite has this scenario, or the team has deleted it. */
-  boolean add(String name, LibraryTest test) {
-    SuiteRecord.Section section = section(test.function());
-    SuiteRecord.Entry entry =
-        new SuiteRecord.Entry(
-            name,
-            test.scenario().id(),
-            "",
-            CompactScenario.write(test.scenario(), test.function()));
-    return !section.all(SuiteRecord.Fact.DELETED).contains(entry.id())
-        && section.entries().stream().noneMatch(it -> it.id().equals(entry.id()))
-        && section.entries().add(entry);
+  private static SuiteRecord.Entry entry(String test, String function, Scenario scenario) {
+    return new SuiteRecord.Entry(test, scenario.id(), "", CompactScenario.write(scenario, function));
+  }
+
+  /** Whether the suite has a row with this scenario, or the team has deleted it. */
+  boolean knows(String function, Scenario scenario) {
+    String id = entry("", function, scenario).id();
+    return section(function).all(SuiteRecord.Fact.DELETED).contains(id)
+        || section(function).entries().stream().anyMatch(it -> it.id().equals(id));
+  }
+
+  /** A test has one entry for each of its rows. */
+  void add(String test, String function, Scenario scenario) {
+    section(function).entries().add(entry(test, function, scenario));
   }
 
   OutputFile file(Draft suite, Ownership team, StoredLibrary.Terms terms) {

@@ -4,17 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -37,20 +31,22 @@ import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.ShortList;
 import org.farkas.job.Suggestions;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.SuitePolicy;
-import org.farkas.library.api.ApiOperation;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.LibrarySearch;
-import org.farkas.library.text.LibraryTest;
-import org.farkas.library.text.TestTitles;
+import org.farkas.library.text.LibraryCalls;
+import org.farkas.library.text.RowPrinter;
+import org.farkas.library.text.RowSheet;
 import org.farkas.replay.trial.RefusedCall;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.LibraryFunnel;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
+import org.farkas.rows.Row;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.trace.Observations;
 import org.jspecify.annotations.NullMarked;
@@ -58,6 +54,9 @@ import org.jspecify.annotations.NullMarked;
 /** Judges the committed suite of one library, adds tests for what has changed, and writes it. */
 @NullMarked
 final class LibraryRun {
+  /** Of a failing test, the user is told of so many rows. */
+  private static final int MAX_LISTED_ROWS = 2;
+
   private final OpenLibrary library;
   private final LibraryContext context;
   private final Optional<StoredLibrary> stored;
@@ -67,11 +66,8 @@ final class LibraryRun {
   private final List<ModuleReport.Change> changes = new ArrayList<>();
   private final List<Scenario> faults = new ArrayList<>();
 
-  /** The tests of this run, by their names. */
-  private final Map<String, LibraryTest> added = new HashMap<>();
-
-  /** For each new scenario, the operations that it calls successfully. */
-  private final Map<Scenario, Set<String>> successes = new HashMap<>();
+  /** The rows of this run. */
+  private final List<Added> added = new ArrayList<>();
 
   private final SearchMemory memory;
   private final double share;
@@ -82,6 +78,13 @@ final class LibraryRun {
   private LibraryFunnel funnel = LibraryFunnel.NONE;
   private int undeliveredTests;
   private boolean gotNewStubs;
+
+  /**
+   * A row that this run has added to the suite.
+   *
+   * @param function the one that it is about
+   */
+  record Added(String test, String function, Row row, LibraryCalls calls) {}
 
   /** The share is its part of the slots of all libraries. */
   LibraryRun(OpenLibrary library, Optional<StoredLibrary> stored, double share) {
@@ -94,7 +97,7 @@ final class LibraryRun {
     this.record = new LibraryRecord(library, before);
     this.suite =
         library
-            .print(new LinkedHashMap<>())
+            .print(RowSheet.EMPTY)
             .with(stored.map(it -> it.text(context.tests())).orElse(SuiteText.EMPTY));
     if (stored
         .filter(it -> !it.build().framework().equals(suite.build().framework()))
@@ -121,7 +124,7 @@ final class LibraryRun {
     if ((changes.isEmpty() || !dropped.isEmpty()) && context.options().writesSuites()) {
       record.remove(team.deleted(), true);
       if (!dropped.isEmpty()) {
-        dropped.removeAll(recordAgain(Set.copyOf(dropped), seeds));
+        dropped.removeAll(recordAgain(Set.copyOf(dropped)));
       }
       remove(dropped);
       Set<String> changed = record.changedFunctions();
@@ -152,7 +155,7 @@ final class LibraryRun {
             it ->
                 library instanceof CLibrary ofC
                     && new ReachedStates(ofC, trial.plainObjects)
-                        .record(newTests(seeds), slots, it.calls())),
+                        .record(newTests(), covered(), it.calls())),
         task -> optional(task, credit));
     slots.keySet().forEach(into::pass);
     changes.stream()
@@ -191,16 +194,20 @@ final class LibraryRun {
    * The tests whose states no search of a function has had yet. A first run that was killed has
    * left a suite but no stored options, and some of its files have not been searched.
    */
-  private Map<String, LibraryTest> newTests(LibrarySeeds seeds) throws IOException {
-    if (stored.isEmpty()
-        || !context.options().writesSuites()
-        || new CommittedFolder(context.options().out()).exists()) {
-      return added;
+  private List<ReachedStates.Reaching> newTests() {
+    List<ReachedStates.Reaching> all = new ArrayList<>();
+    for (Added each : added) {
+      BitSet goals = new BitSet();
+      each.row.probe().goals().stream().forEach(goals::set);
+      all.add(new ReachedStates.Reaching(each.calls, goals));
     }
-    Map<String, LibraryTest> all = new HashMap<>(added);
-    record
-        .replayed(slots.keySet(), seeds)
-        .forEach((title, test) -> all.putIfAbsent("test_" + title, test));
+    if (stored.isPresent() && context.options().writesSuites() && !new CommittedFolder(context.options().out()).exists()) {
+      slots.forEach(
+          (test, own) ->
+              record.scenariosOf(test).stream()
+                  .filter(it -> it.operations().stream().allMatch(new LibraryFaults(library)::fits))
+                  .forEach(it -> all.add(new ReachedStates.Reaching(LibraryCalls.of(it), own))));
+    }
     return all;
   }
 
@@ -219,7 +226,7 @@ final class LibraryRun {
       LibraryCredit credit)
       throws IOException {
     SearchRounds.Result left =
-        new SearchRounds(library, seeds, this::open, this::add, added.values(), share)
+        new SearchRounds(library, seeds, this::open, this::add, added, share)
             .run(
                 seeds.slotsOf(wanted),
                 record.scenarios(),
@@ -228,14 +235,12 @@ final class LibraryRun {
     credit.unseen().addAll(left.unseen());
     credit.kills().add(left.kills());
     memory.remember(left.first());
-    BitSet covered = new BitSet();
-    slots.values().forEach(covered::or);
-    LibraryLosses losses = new LibraryLosses(seeds, left.first(), covered);
+    LibraryLosses losses = new LibraryLosses(seeds, left.first(), covered());
     blockingType = losses.blockingType();
     // The record does not say which calls of older tests succeed.
     funnel =
-        added.keySet().containsAll(slots.keySet())
-            ? losses.funnel(slots.keySet().stream().map(added::get).toList(), successes)
+        added.stream().map(Added::test).collect(Collectors.toSet()).containsAll(slots.keySet())
+            ? losses.funnel(added.stream().map(Added::row).toList())
             : new LibraryFunnel(List.of(), losses.losses());
   }
 
@@ -248,7 +253,7 @@ final class LibraryRun {
     record = oldRecord.copy();
     remove(
         slots.keySet().stream()
-            .filter(it -> !team.tests().contains(it) && record.scenarioOf(it).isPresent())
+            .filter(it -> !team.tests().contains(it) && !record.scenariosOf(it).isEmpty())
             .collect(Collectors.toSet()));
     search(seeds, _ -> true, _ -> true, millis, credit);
     BitSet lost = open(seeds.slotsOf(_ -> true));
@@ -283,35 +288,46 @@ final class LibraryRun {
     }
   }
 
-  /**
-   * Gives failing tests new expectations, under their names and in their places. Returns those that
-   * pass now.
-   */
-  private Set<String> recordAgain(Set<String> names, LibrarySeeds seeds) throws IOException {
-    SequencedMap<String, LibraryTest> replayed = record.replayed(names, seeds);
-    Iterator<Optional<LibraryTest>> stable =
-        variation.stable(List.copyOf(replayed.values())).iterator();
-    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
-    replayed.keySet().forEach(name -> stable.next().ifPresent(it -> tests.put(name, it)));
-    Draft printed = library.print(tests).laidOutLike(Optional.of(suite), /* keepsSource= */ false);
-    Set<String> again = new HashSet<>(printed.text().tests());
-    Draft merged =
-        suite.merged(
-            printed,
-            new SuiteMerge.Request(
-                Set.copyOf(again),
-                names,
-                again.stream().collect(Collectors.toMap(it -> it, it -> it)),
-                team.code(),
-                SuiteMerge.Support.UPDATE));
-    NavigableMap<String, BitSet> passed = again.isEmpty() ? slots : trial.run(merged).slots();
-    if (again.isEmpty() || !passed.keySet().containsAll(slots.keySet())) {
+  /** Rewrites the expected texts of failing tests. Returns those that pass now. */
+  private Set<String> recordAgain(Set<String> names) {
+    Set<String> again = CommittedRows.testsWith(suite.text(), (_, _) -> true);
+    again.retainAll(names);
+    if (again.isEmpty()) {
+      return again;
+    }
+    Draft rewritten = new CommittedRows(trial, suite, again).rewritten(again, false);
+    NavigableMap<String, BitSet> passed = trial.run(rewritten).slots();
+    if (!passed.keySet().containsAll(slots.keySet())) {
       return Set.of();
     }
-    suite = merged;
+    suite = rewritten;
     slots = passed;
     again.retainAll(passed.keySet());
     return again;
+  }
+
+  /** Fills in the results of the rows that the user has typed without one. */
+  private void fillOpenRows() {
+    Set<String> open = CommittedRows.testsWith(suite.text(), RowLines::isOpen);
+    if (!open.isEmpty() && context.options().writesSuites()) {
+      suite = new CommittedRows(trial, suite, open).rewritten(open, true);
+    }
+  }
+
+  /** Of a test with rows, it tells the rows that differ. Frameworks may stop at the first. */
+  private void explainRows(Map<String, String> failed) {
+    Set<String> tests = CommittedRows.testsWith(suite.text(), (_, _) -> true);
+    tests.retainAll(failed.keySet());
+    if (!tests.isEmpty()) {
+      CommittedRows rows = new CommittedRows(trial, suite, tests);
+      failed.replaceAll((test, why) -> rows.differences(test).isEmpty() ? why : ShortList.of(rows.differences(test), MAX_LISTED_ROWS));
+    }
+  }
+
+  private BitSet covered() {
+    BitSet covered = new BitSet();
+    slots.values().forEach(covered::or);
+    return covered;
   }
 
   private BitSet open(BitSet some) {
@@ -326,7 +342,7 @@ final class LibraryRun {
     } catch (DiagnosticException e) {
       Draft support =
           library
-              .print(new LinkedHashMap<>())
+              .print(RowSheet.EMPTY)
               .laidOutLike(Optional.of(suite), /* keepsSource= */ false);
       Draft repaired =
           suite.merged(
@@ -350,7 +366,9 @@ final class LibraryRun {
     } else if (!suite.text().texts().containsKey(suite.build().parts().getFirst().source())) {
       throw LibraryProgram.failure("the file is missing");
     }
+    fillOpenRows();
     LibraryTrial.Result result = runCommitted();
+    explainRows(result.failed());
     slots = result.slots();
     if (!result.onlyPlain().isEmpty()) {
       context
@@ -402,90 +420,58 @@ final class LibraryRun {
   }
 
   private void add(LibrarySearch.Result found) {
-    Set<String> taken = new HashSet<>(suite.text().words());
-    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
-    List<String> order = library.api().operations().stream().map(ApiOperation::name).toList();
+    RowPrinter.Source source = found.source();
     Set<String> scenarios = new HashSet<>();
-    List<LibraryTest> distinct =
-        found.tests().stream()
-            .map(it -> it.about(it.function()))
-            .filter(it -> it.checksSomething() && scenarios.add(it.scenario().id()))
-            .sorted(Comparator.comparingInt(it -> order.indexOf(it.function())))
+    List<Row> rows =
+        found.rows().all().stream()
+            .filter(it -> !it.shows().isEmpty() && !record.knows(source.functionOf(it), source.scenarioOf(it)))
+            .filter(it -> scenarios.add(it.fixtureSize() + source.scenarioOf(it).id()))
             .toList();
-    List<LibraryTest> useful =
-        TestTitles.plainestFirst(
-            variation.stable(distinct).stream().flatMap(Optional::stream).toList());
-    List<String> titles = TestTitles.of(useful, it -> taken.contains("test_" + it));
-    for (int i = 0; i < useful.size(); i++) {
-      if (record.add("test_" + titles.get(i), useful.get(i))) {
-        tests.put(titles.get(i), useful.get(i));
-        added.put("test_" + titles.get(i), useful.get(i));
-      }
-    }
     faults.addAll(found.faults());
-    successes.putAll(found.successes());
-    SuitePolicy.reportUnpolished(found.unpolished(), context.user()::note);
-    if (tests.isEmpty()) {
+    SuitePolicy.reportUnpolished(found.rows().unpolished(), context.user()::note);
+    if (rows.isEmpty()) {
       return;
     }
-    Draft printed = library.print(tests).laidOutLike(Optional.of(suite), /* keepsSource= */ false);
-    // A fault in the printed text can hide its tests, and they must then count as lost.
-    Set<String> lost =
-        tests.keySet().stream().map("test_"::concat).collect(Collectors.toCollection(HashSet::new));
-    Draft merged =
-        suite.text().texts().isEmpty()
-            ? printed
-            : suite.merged(
-                printed,
-                new SuiteMerge.Request(
-                    Set.copyOf(printed.text().tests()),
-                    Set.of(),
-                    Map.of(),
-                    team.code(),
-                    SuiteMerge.Support.UPDATE));
-    LibraryTrial.Result tried = trial.runNew(merged);
+    NewRows fresh = new NewRows(library, trial, variation, suite, team);
+    NewRows.Delivery delivery = fresh.deliver(NewRows.print(source, rows, suite.text(), false, library.checksLeaks()));
+    LibraryTrial.Result tried = delivery.tried();
     // A committed test may be the cause. It stays, and its build confines it.
     List<RefusedCall> refused =
-        tried.refused().isEmpty() || suite.text().tests().isEmpty()
-            ? tried.refused()
-            : trial.runNew(printed).refused();
-    if (!refused.isEmpty()) {
-      record.remove(lost, false);
-      undeliveredTests += lost.size();
-      context
-          .user()
-          .note(
-              "warning: test_%s gets no new tests, because %s"
-                  .formatted(library.unit, refused.getFirst().reason()));
+        tried.refused().isEmpty() || suite.text().tests().isEmpty() ? tried.refused() : trial.runNew(fresh.printed(delivery.sheet())).refused();
+    Optional<String> obstacle =
+        refused.stream()
+            .map(RefusedCall::reason)
+            .findFirst()
+            .or(
+                () ->
+                    slots.keySet().stream()
+                        .filter(it -> !tried.slots().containsKey(it))
+                        .findFirst()
+                        .map(it -> "beside them, the older %s %.300s".formatted(it, tried.causeOf(it))));
+    if (obstacle.isPresent()) {
+      undeliveredTests += rows.size();
+      warn("gets no new tests, because " + obstacle.get());
       return;
     }
-    NavigableMap<String, BitSet> passed = tried.slots();
-    Optional<String> disturbed =
-        slots.keySet().stream().filter(it -> !passed.containsKey(it)).findFirst();
-    if (disturbed.isEmpty()) {
-      lost.removeAll(passed.keySet());
-      suite = merged.with(merged.text().without(lost));
-      slots = passed;
+    suite = delivery.suite();
+    slots = tried.slots();
+    for (RowSheet.Table table : delivery.sheet().tables()) {
+      for (RowSheet.Entry each : table.entries()) {
+        Scenario scenario = source.scenarioOf(each.row());
+        record.add(table.name(), each.function(), scenario);
+        added.add(new Added(table.name(), each.function(), each.row(), new LibraryCalls(scenario, each.row().has(Row.Trait.USES_FOLDER))));
+      }
     }
-    record.remove(lost, false);
-    undeliveredTests += lost.size();
-    if (!lost.isEmpty()) {
-      String culprit = disturbed.orElseGet(() -> Collections.min(lost));
-      context
-          .user()
-          .note(
-              "warning: test_%s loses %d of %d new tests in their trial. %s%s %.300s%s"
-                  .formatted(
-                      library.unit,
-                      lost.size(),
-                      tests.size(),
-                      disturbed.isPresent() ? "Beside them, the older " : "",
-                      culprit,
-                      context.layout().portable(tried.causeOf(culprit)),
-                      disturbed.isEmpty() && lost.size() > 1
-                          ? "; --verbose shows the others"
-                          : ""));
+    undeliveredTests += fresh.losses.size();
+    if (!fresh.losses.isEmpty()) {
+      warn(
+          "loses %d of %d new rows in their trial. %.300s%s"
+              .formatted(fresh.losses.size(), rows.size(), fresh.losses.getFirst(), fresh.losses.size() > 1 ? "; --verbose shows the others" : ""));
     }
+  }
+
+  private void warn(String problem) {
+    context.user().note("warning: test_%s %s".formatted(library.unit, context.layout().portable(problem)));
   }
 
   /** The record comes last. */

@@ -1,11 +1,11 @@
 package org.farkas.app.project.library;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.project.ProjectOptions;
-import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.LibrarySearch;
+import org.farkas.library.text.LibraryCalls;
 import org.farkas.model.Decision;
 import org.farkas.model.SwitchInfo;
 import org.farkas.testcase.scenario.Scenario;
@@ -72,14 +72,12 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
     long millis =
         Math.max(
             500, Math.min(mostMillis - forMutants, 2_000 + MILLIS_PER_SLOT * wanted.cardinality()));
-    UsageExamples own = new UsageExamples(Set.of(), Set.of());
+    LibraryLiterals own = new LibraryLiterals();
     library.own.stream()
         .flatMap(it -> it.sources().stream())
-        .forEach(
-            it ->
-                own.read(
-                    ProjectFiles.text(
-                        library.context.root().resolve(it.file()), StandardCharsets.ISO_8859_1)));
+        .forEach(it -> own.read(text(library.context.root().resolve(it.file()))));
+    List<String> headers = library.headers().stream().map(LibrarySeeds::text).toList();
+    headers.forEach(own::read);
     Stream<String> given =
         library.options.contract().samples().stream()
             .flatMap(it -> it.read().stream())
@@ -89,9 +87,9 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
             library.options.work().seed(),
             options.deterministic() ? 1 : options.cores(),
             options.deterministic(),
-            millis * 5 / 6,
+            millis * 2 / 3,
             Math.min(1_500, 20L * wanted.cardinality()) + millis / 5,
-            200 + millis / 6,
+            200 + millis / 3,
             300 + forMutants,
             library
                 .trialCosts()
@@ -102,19 +100,20 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
         wanted,
         mutants,
         needsTest,
+        new LibrarySearch.Material(
         Stream.concat(own.strings.stream(), library.examples().strings.stream())
             .filter(it -> !it.isEmpty() && it.length() <= MAX_WORD)
             .distinct()
             .toList(),
-        Stream.of(given, library.examples().strings.stream(), texts.samples())
+        Stream.of(given, headers.stream().flatMap(LibraryLiterals::examplesIn), library.examples().strings.stream(), texts.samples())
             .flatMap(it -> it)
             .filter(it -> !it.isEmpty())
             .distinct()
             .limit(MAX_SAMPLES)
-            .toList(),
+            .toList(), own.numbers, library.examples().members, own::membersOf),
         Stream.concat(
                 stored,
-                library.callOrders().map(it -> LibrarySearch.scenario(it, new LinkedHashMap<>())))
+                library.callOrders().map(it -> LibraryCalls.scenario(it, new LinkedHashMap<>())))
             .toList(),
         surroundings(),
         false);
@@ -128,19 +127,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
         library.tolerated());
   }
 
-  /** Without time for a search, the engine prints what each seed shows. */
-  LibrarySearch.Request replay(List<Scenario> scenarios) {
-    return new LibrarySearch.Request(
-        new LibrarySearch.Limits(
-            0, 1, true, 0, 0, 0, 0, LibrarySearch.Allowance.UNLIMITED, LibrarySearch.Yield.IGNORED),
-        LibraryFile.endSlot(library.files),
-        new BitSet(),
-        new BitSet(),
-        _ -> false,
-        List.of(),
-        List.of(),
-        scenarios,
-        surroundings(),
-        false);
+  private static String text(Path file) {
+    return ProjectFiles.text(file, StandardCharsets.ISO_8859_1);
   }
 }

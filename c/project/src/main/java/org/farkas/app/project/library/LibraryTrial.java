@@ -54,16 +54,20 @@ final class LibraryTrial {
    * @param slots of those that have passed in both runs
    * @param onlyPlain those that have passed only without sanitizers, with what went wrong there
    * @param refused what the plain run has tried to do beyond its folder
+   * @param rows by their numbers, the results that recording rows have printed in the plain run
+   * @param checkedRows the same under sanitizers
    */
   record Result(
       Map<String, String> failed,
       Map<String, String> notBuilt,
       NavigableMap<String, BitSet> slots,
       Map<String, String> onlyPlain,
-      List<RefusedCall> refused) {
+      List<RefusedCall> refused,
+      Map<Integer, String> rows,
+      Map<Integer, String> checkedRows) {
     static Result empty() {
       return new Result(
-          new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
+          new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>(), new HashMap<>(), new HashMap<>());
     }
 
     /** Why a test has not passed, as the rest of a sentence that starts with its name. */
@@ -103,6 +107,7 @@ final class LibraryTrial {
           List.of(false, true),
           instrumented -> run(suite, reporting, instrumented, instrumented ? measured : result));
     }
+    result.checkedRows.putAll(measured.rows);
     // Only the instrumented run can tell why such a test has aborted.
     result.failed.replaceAll(
         (test, why) ->
@@ -144,7 +149,7 @@ final class LibraryTrial {
                   line ->
                       RefusedCall.of(line)
                           .map(result.refused::add)
-                          .orElseGet(() -> take(line, slots, unexpected)));
+                          .orElseGet(() -> RowLines.take(line, result.rows) || take(line, slots, unexpected)));
       BuildErrors.in(text, outcome.output())
           .forEach(
               (piece, error) ->

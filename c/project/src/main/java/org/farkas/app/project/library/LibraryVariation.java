@@ -1,15 +1,18 @@
 package org.farkas.app.project.library;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.farkas.app.delivery.StableTests;
 import org.farkas.base.Activity;
 import org.farkas.job.Suggestions;
-import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.RowSheet;
 import org.farkas.replay.trial.VariedTrial;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -28,20 +31,25 @@ final class LibraryVariation {
     this.plainObjects = plainObjects;
   }
 
-  /** For each test, what is left of it. The user is told of those that are left out. */
-  List<Optional<LibraryTest>> stable(List<LibraryTest> tests) {
+  /** A row whose text varies is not compared. The user is told of those whose paths vary. */
+  RowSheet stable(RowSheet sheet) {
+    List<RowSheet.Entry> tests = sheet.entries().toList();
     if (tests.isEmpty()) {
-      return List.of();
+      return sheet;
     }
-    Optional<List<StableTests.Verdict<LibraryTest>>> verdicts;
+    Function<List<RowSheet.Entry>, String> printer =
+        some ->
+            library.printPlain(
+                sheet.with(
+                    IntStream.range(0, some.size()).mapToObj(i -> new RowSheet.Table(Integer.toString(i + 1), List.of(some.get(i)))).toList()));
+    Optional<List<StableTests.Verdict<RowSheet.Entry>>> verdicts;
     try (var _ = Activity.DELIVERY.start()) {
       if (trial == null) {
-        trial =
-            new VariedTrial(
-                library.plainCompiler(), library.printPlain(tests.subList(0, 1)), plainObjects);
+        trial = new VariedTrial(library.plainCompiler(), printer.apply(tests.subList(0, 1)), plainObjects);
         trial.noteCalls(library.callsOfHeaders());
       }
-      verdicts = new StableTests<>(trial, library::printPlain, LibraryTest::without).of(tests);
+      verdicts =
+          new StableTests<RowSheet.Entry>(trial, printer, (row, hides) -> row.expecting(row.expected().filter(hides.negate()))).of(tests);
     }
     if (verdicts.isEmpty()) {
       library
@@ -51,11 +59,11 @@ final class LibraryVariation {
               ("warning: the new tests of test_%s may depend on the machine, the day or line"
                       + " numbers, because their varied trial does not run; --verbose shows why")
                   .formatted(library.unit));
-      return tests.stream().map(Optional::of).toList();
+      return sheet;
     }
     Map<String, TreeSet<String>> functions = new TreeMap<>();
-    List<Optional<LibraryTest>> left = new ArrayList<>();
-    for (StableTests.Verdict<LibraryTest> each : verdicts.get()) {
+    List<Optional<RowSheet.Entry>> left = new ArrayList<>();
+    for (StableTests.Verdict<RowSheet.Entry> each : verdicts.get()) {
       if (each.test().isEmpty()) {
         functions
             .computeIfAbsent(each.reason(), _ -> new TreeSet<>())
@@ -71,6 +79,7 @@ final class LibraryVariation {
                 .note(
                     "test_%s leaves out a test of %s, because %s"
                         .formatted(library.unit, Suggestions.listing(List.copyOf(names)), reason)));
-    return left;
+    Iterator<Optional<RowSheet.Entry>> next = left.iterator();
+    return sheet.map(_ -> next.next());
   }
 }

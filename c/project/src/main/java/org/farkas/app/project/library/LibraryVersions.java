@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -26,8 +25,8 @@ import org.farkas.library.api.LibraryApi;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibrarySearch;
-import org.farkas.library.text.LibraryTest;
-import org.farkas.library.text.TestTitles;
+import org.farkas.library.text.RowPrinter;
+import org.farkas.rows.Row;
 import org.farkas.source.CType;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
@@ -181,11 +180,14 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
     return shape.apply(old.api()).equals(shape.apply(current.api()));
   }
 
+  /** Rows, and what they are printed from. */
+  record Suspects(RowPrinter.Source source, List<Row> rows) {}
+
   /**
-   * By their names, the tests that may differ. If the versions do not fit one program, these are
-   * all tests of the old one, apart from those with a number that may mean something else now.
+   * The rows that may differ. If the versions do not fit one program, these are
+   * all rows of the old one, apart from those with a number that may mean something else now.
    */
-  SequencedMap<String, LibraryTest> search(Request request) throws IOException {
+  Suspects search(Request request) throws IOException {
     LibrarySeeds seeds = new LibrarySeeds(old, texts);
     LibrarySearch.Request search =
         seeds.request(
@@ -207,20 +209,17 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
                   LibraryFile.endSlot(others.library().files)),
               changed);
     }
-    List<LibraryTest> found =
-        LibrarySearch.run(old.engine(), old.api(), search).tests().stream()
-            .filter(it -> called(it).stream().anyMatch(request.affected()))
-            .filter(it -> together || namesEnumerators(it))
-            .filter(it -> called(it).stream().noneMatch(name -> name.startsWith("farkas_fail_")))
-            .toList();
-    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
-    TestTitles.of(found, _ -> false).forEach(it -> tests.put(it, found.get(tests.size())));
-    return tests;
+    LibrarySearch.Result found = LibrarySearch.run(old.engine(), old.api(), search);
+    Predicate<Scenario> isSuspect =
+        it ->
+            (together || (called(it).stream().anyMatch(request.affected()) && namesEnumerators(it)))
+                && called(it).stream().noneMatch(name -> name.startsWith("farkas_fail_"));
+    return new Suspects(found.source(), found.rows().all().stream().filter(it -> isSuspect.test(found.source().scenarioOf(it))).toList());
   }
 
   /** Where constants have moved, a bare number does not mean the same in both versions. */
-  private boolean namesEnumerators(LibraryTest test) {
-    return test.scenario().operations().stream()
+  private boolean namesEnumerators(Scenario test) {
+    return test.operations().stream()
         .allMatch(
             step ->
                 old.api().operation(step).stream()
@@ -232,7 +231,7 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
                                 && value.text().matches("-?\\d+")));
   }
 
-  static List<String> called(LibraryTest test) {
-    return test.scenario().operations().stream().map(Scenario.Operation::name).distinct().toList();
+  static List<String> called(Scenario test) {
+    return test.operations().stream().map(Scenario.Operation::name).distinct().toList();
   }
 }

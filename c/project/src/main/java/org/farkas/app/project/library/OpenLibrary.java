@@ -25,7 +25,9 @@ import org.farkas.library.engine.FaultSite;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
-import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.LibraryCalls;
+import org.farkas.library.text.RowSheet;
+import org.farkas.library.text.Statements;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.language.Language;
@@ -87,11 +89,16 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
     return false;
   }
 
-  /** The statements that make some calls. */
-  abstract String statements(LibraryTest test);
+  /** Whether its rows fail if they leave memory. */
+  boolean checksLeaks() {
+    return false;
+  }
+
+  /** Its public headers, with absolute paths. */
+  abstract List<Path> headers();
 
   final String inOneLine(Scenario calls) {
-    return statements(LibraryTest.unchecked(calls))
+    return String.join(" ", Statements.of(api(), LibraryCalls.of(calls)))
         .strip()
         .replaceAll("\"\\R\\s*\"|(?<=\\()\\R\\s*", "")
         .replaceAll("\\s*\\R\\s*", " ")
@@ -114,11 +121,10 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   /** Links the search. */
   abstract Path engine() throws IOException;
 
-  /** Prints tests, which are given by their names without {@code test_}. */
-  abstract Draft print(SequencedMap<String, LibraryTest> tests);
+  abstract Draft print(RowSheet sheet);
 
-  /** Prints tests as a program without a framework, which numbers them. */
-  abstract String printPlain(List<LibraryTest> tests);
+  /** Prints rows as a program without a framework, which numbers its tests. */
+  abstract String printPlain(RowSheet sheet);
 
   /** Builds the programs of {@link #printPlain} in the tests folder. */
   abstract SuiteCompiler plainCompiler();
@@ -129,7 +135,7 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   }
 
   /** A program that makes the calls of some tests without any check, with one byte in each char. */
-  abstract String printCalls(SequencedMap<String, LibraryTest> tests);
+  abstract String printCalls(SequencedMap<String, LibraryCalls> tests);
 
   /** Builds such a program with sanitizers, which also guard the arguments. */
   abstract Path buildChecked(String calls) throws IOException;

@@ -7,8 +7,6 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
@@ -18,7 +16,7 @@ import org.farkas.base.FrontEndPass;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.library.engine.LibraryObject;
-import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.LibraryCalls;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
@@ -32,14 +30,14 @@ import org.jspecify.annotations.NullMarked;
 record ReachedStates(CLibrary library, List<String> plainObjects) {
   private static final int MAX_TESTS = 100;
 
+  /** Some calls, and the slots that they reach. */
+  record Reaching(LibraryCalls calls, BitSet slots) {}
+
   /** Returns whether there was anything to record. The slots are those of all passing tests. */
-  boolean record(Map<String, LibraryTest> tests, Map<String, BitSet> slots, RecordedCalls into)
-      throws IOException {
-    BitSet covered = new BitSet();
-    slots.values().forEach(covered::or);
+  boolean record(List<Reaching> tests, BitSet covered, RecordedCalls into) throws IOException {
     List<LibraryObject.Marked> open =
         library.marks().filter(it -> !tests.isEmpty() && hasOpenTargets(it, covered)).toList();
-    SequencedMap<String, LibraryTest> chosen = choose(tests, slots, open, covered);
+    SequencedMap<String, LibraryCalls> chosen = choose(tests, open, covered);
     if (chosen.isEmpty()) {
       return false;
     }
@@ -92,9 +90,8 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
   }
 
   /** A few tests that reach the decisions with open targets. */
-  private SequencedMap<String, LibraryTest> choose(
-      Map<String, LibraryTest> tests,
-      Map<String, BitSet> slots,
+  private SequencedMap<String, LibraryCalls> choose(
+      List<Reaching> tests,
       List<LibraryObject.Marked> open,
       BitSet covered) {
     BitSet left = new BitSet();
@@ -104,17 +101,15 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
                 .frontier(file.own(covered))
                 .keySet()
                 .forEach(it -> left.set(file.firstSlot() + it)));
-    SequencedMap<String, LibraryTest> chosen = new LinkedHashMap<>();
+    SequencedMap<String, LibraryCalls> chosen = new LinkedHashMap<>();
     while (chosen.size() < MAX_TESTS) {
-      Optional<Map.Entry<String, BitSet>> best =
-          slots.entrySet().stream()
-              .filter(it -> tests.containsKey(it.getKey()) && it.getValue().intersects(left))
-              .max(Comparator.comparingInt(it -> shared(it.getValue(), left)));
+      Optional<Reaching> best =
+          tests.stream().filter(it -> it.slots.intersects(left)).max(Comparator.comparingInt(it -> shared(it.slots, left)));
       if (best.isEmpty()) {
         break;
       }
-      left.andNot(best.get().getValue());
-      chosen.put(best.get().getKey(), Objects.requireNonNull(tests.get(best.get().getKey())));
+      left.andNot(best.get().slots);
+      chosen.put("row" + chosen.size(), best.get().calls);
     }
     return chosen;
   }

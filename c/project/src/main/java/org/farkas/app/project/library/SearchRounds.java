@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.farkas.app.project.module.LibraryKills;
 import org.farkas.base.Budget;
 import org.farkas.library.engine.LibrarySearch;
-import org.farkas.library.text.LibraryTest;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param open removes the slots that the suite covers from a set
  * @param add tries the tests of a search, and adds them to the suite
- * @param added the tests that it has added so far
+ * @param added the rows that it has added so far
  * @param share its part of the slots of all libraries
  */
 @NullMarked
@@ -34,7 +33,7 @@ record SearchRounds(
     LibrarySeeds seeds,
     UnaryOperator<BitSet> open,
     Consumer<LibrarySearch.Result> add,
-    Collection<LibraryTest> added,
+    Collection<LibraryRun.Added> added,
     double share) {
   /** Without a deadline, all searches are taken to have so many times this one's usual time. */
   private static final int FACTOR_WITHOUT_DEADLINE = 3;
@@ -93,7 +92,7 @@ record SearchRounds(
                                     > seeds.slotsOf(name::equals).cardinality()),
                     time.slice(open.apply(wanted).isEmpty() ? 0 : time.remainingMillis() / 3));
     if (!solved.isEmpty()) {
-      Set<String> tested = added.stream().map(LibraryTest::function).collect(Collectors.toSet());
+      Set<String> tested = added.stream().map(LibraryRun.Added::function).collect(Collectors.toSet());
       found =
           LibrarySearch.run(
               engine,
@@ -102,7 +101,7 @@ record SearchRounds(
                   wanted,
                   mutants.unreached(),
                   needsTest.and(it -> !tested.contains(it)),
-                  Stream.concat(solved.stream(), added.stream().map(LibraryTest::scenario)),
+                  Stream.concat(solved.stream(), added.stream().map(it -> it.calls().scenario())),
                   time.remainingMillis()));
       add.accept(found);
       mutants.take(found);

@@ -1,0 +1,97 @@
+package org.farkas.library.text;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.farkas.library.api.ApiOperation;
+import org.farkas.library.api.ApiParameter;
+import org.farkas.library.api.LibraryApi;
+import org.farkas.source.CType;
+import org.farkas.testcase.scenario.Scenario;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes the steps of a scenario in C or C++. They must be asked for in their order. */
+@NullMarked
+public abstract sealed class Statements permits CStatements, CppStatements {
+  final LibraryApi api;
+  final Scenario scenario;
+
+  /** The statements that the current step needs before its call. */
+  final List<String> before = new ArrayList<>();
+
+  /** The statements that end the variables of the steps so far. */
+  final List<String> closings = new ArrayList<>();
+
+  /** For each variable, the parameter or result that has made it. */
+  final Map<String, ApiParameter> makers = new HashMap<>();
+
+  /**
+   * The code of one step.
+   *
+   * @param before statements with their semicolons
+   * @param expression its call if that declares no variable; else empty
+   * @param alone the same as a statement without its semicolon, in which the result is not used
+   */
+  record Code(List<String> before, String expression, String alone) {}
+
+  Statements(LibraryApi api, Scenario scenario) {
+    this.api = api;
+    this.scenario = scenario;
+  }
+
+  static Statements of(LibraryApi api, Scenario scenario) {
+    return api.cpp().isPresent() ? new CppStatements(api, scenario) : new CStatements(api, scenario);
+  }
+
+  /** Statements that make some calls, and show nothing. */
+  public static List<String> of(LibraryApi api, LibraryCalls calls) {
+    Statements writer = of(api, calls.scenario());
+    List<String> all = new ArrayList<>(calls.usesFolder() ? List.of("farkas_use_folder();") : List.of());
+    for (Scenario.Operation step : calls.scenario().operations()) {
+      Code code = writer.next(step);
+      all.addAll(code.before);
+      if (step.times() > 1) {
+        all.add("{ int i; for (i = 0; i < %d; i++) %s; }".formatted(step.times(), code.alone));
+      } else if (!code.alone.isEmpty()) {
+        all.add(code.alone + ";");
+      }
+    }
+    all.addAll(writer.closings);
+    return all;
+  }
+
+  final Code next(Scenario.Operation step) {
+    before.clear();
+    return code(step, api.operation(step).orElseThrow());
+  }
+
+  final Code code(String expression, String alone) {
+    return new Code(List.copyOf(before), expression, alone);
+  }
+
+  abstract Code code(Scenario.Operation step, ApiOperation operation);
+
+  /** Whether a variable is its object or refers to it. The others are pointers or arrays. */
+  abstract boolean isObject(String variable);
+
+  String pointer(String variable) {
+    return isObject(variable) ? "&" + variable : variable;
+  }
+
+  final ApiParameter maker(String variable) {
+    return Objects.requireNonNull(makers.get(variable));
+  }
+
+  /** The statements that declare a variable with a copy of a parameter. */
+  final List<String> declareCopy(String name, ApiParameter parameter, DataParameter data) {
+    if (parameter.role() == ApiParameter.Role.STREAM) {
+      closings.add("fclose(" + name + ");");
+      return List.of("FILE *%s = farkas_open_memory(%s, %s, \"r\");".formatted(name, data.copy(), data.size()));
+    }
+    CType element = parameter.pointee().voidAsBytes();
+    String cast = api.cpp().isPresent() ? "(%s)".formatted(api.declare(element, "*")) : "";
+    return List.of("%s = %s%s;".formatted(api.declare(element, "*" + name), cast, data.copy()));
+  }
+}

@@ -1,0 +1,259 @@
+package org.farkas.rows;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.farkas.base.DebugLog;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Turns what a search has found into rows. It starts from samples and fixtures, and changes one
+ * thing in them at a time. Only for the goals that these rows miss, it shrinks the found lists.
+ */
+@NullMarked
+public final class RowFinder {
+  private static final int BATCH = 600;
+
+  /** The variations end after so many batches without a gain. */
+  private static final int PATIENCE = 3;
+
+  /** A found list is shrunk for a goal if the row of that goal costs more than this. */
+  private static final int GOOD_COST = 170;
+
+  private static final int MAX_TRANSPLANTED = 400;
+  private static final int MAX_DISTANCE = 48;
+  private static final int MAX_OWN_STEPS = 9;
+  private static final int MAX_WIDTH = 420;
+
+  /** A row that adds less for each line stays in the output folder. */
+  private static final double LEAST_WORTH = 0.3;
+
+  private static final int EXTRA_KILLERS = 60;
+
+  /** A step that must be done has at least this time, however short the budget is. */
+  private static final long LEAST_MILLIS = 1_500;
+
+  private final Subject subject;
+  private final RowCosts costs;
+  private final RowPool pool;
+  private final SplittableRandom random;
+
+  /** A list of steps that a search has found, with its goals. */
+  public record Found(List<Step> steps, Goals goals) {}
+
+  /**
+   * The chosen rows.
+   *
+   * @param readable those of them that are worth installing, the best ones first
+   * @param unpolished how many the time was too short to shrink
+   */
+  public record Result(List<Row> all, List<Row> readable, int unpolished) {}
+
+  public RowFinder(Subject subject, Vocabulary vocabulary, long seed) {
+    this.subject = subject;
+    this.costs = new RowCosts(subject.signatures(), vocabulary);
+    this.pool = new RowPool(subject, costs);
+    this.random = new SplittableRandom(seed);
+  }
+
+  /** The found lists come with the cheapest first. */
+  public Result find(List<Found> found, long millis, long mutantMillis) {
+    long start = subject.nowMillis();
+    List<List<Step>> lists = found.stream().map(Found::steps).toList();
+    Templates templates = new Templates(subject.signatures(), lists);
+    Variations variations = new Variations(costs, templates, random);
+    offerStarts(templates, lists, Math.max(LEAST_MILLIS, millis / 3));
+    log("samples and fixtures", start);
+    vary(variations, start + millis * 3 / 5);
+    log("variations", start);
+    int unpolished = addFound(found, Math.max(start + millis * 9 / 10, subject.nowMillis() + millis / 4));
+    log("shrinking", start);
+    vary(variations, start + millis);
+    List<Row> rows = subject.hasMutants() ? withKills(mutantMillis) : pool.rows();
+    log("mutants", start);
+    Result result = choose(rows, unpolished, millis);
+    log("the choice", start);
+    return result;
+  }
+
+  private void log(String phase, long start) {
+    DebugLog.log(
+        "rows after %s: %d with %d goals, at %d ms",
+        phase,
+        pool.rows().size(),
+        IntStream.range(0, subject.goalCount())
+            .filter(it -> subject.isWanted(it) && pool.costOf(it) < Integer.MAX_VALUE)
+            .count(),
+        subject.nowMillis() - start);
+  }
+
+  private void offerStarts(Templates templates, List<List<Step>> found, long millis) {
+    List<List<Step>> plain = new ArrayList<>(templates.all());
+    templates.all().forEach(it -> plain.add(templates.withOrdinaryValues(it, 0, 0, 1)));
+    pool.offer(plain, millis / 6);
+    new Samples(subject, pool, costs.vocabulary(), random).offer(templates, millis / 3);
+    Fixtures fixtures = new Fixtures(subject, costs, templates);
+    List<Row> objects = fixtures.find(found, pool.rows(), millis / 3);
+    objects.forEach(pool::pin);
+    pool.offer(fixtures.uses(objects, found.stream().limit(MAX_TRANSPLANTED).toList()), millis / 4);
+  }
+
+  /** Of a few rows, the cheaper ones are varied more often. */
+  private void vary(Variations variations, long end) {
+    for (int idle = 0; idle < PATIENCE && subject.nowMillis() < end; ) {
+      List<Row> rows = pool.rows().stream().sorted(Comparator.comparingInt(costs::of)).toList();
+      variations.learn(rows);
+      List<List<Step>> batch = new ArrayList<>();
+      while (batch.size() < BATCH && !rows.isEmpty()) {
+        int index = random.nextInt(rows.size());
+        Row parent = rows.get(random.nextBoolean() ? index : random.nextInt(index + 1));
+        List<Step> child = variations.of(parent.steps());
+        batch.add(random.nextInt(4) == 0 && !child.isEmpty() ? variations.of(child) : child);
+      }
+      long left = Math.max(end - subject.nowMillis(), LEAST_MILLIS / 10);
+      idle = pool.offer(batch, left) > 0 ? 0 : idle + 1;
+    }
+  }
+
+  /** Shrinks the lists that have goals without a good row. Returns how many it could not finish. */
+  private int addFound(List<Found> found, long end) {
+    BitSet taken = new BitSet();
+    List<List<Step>> needed = new ArrayList<>();
+    List<BitSet> purposes = new ArrayList<>();
+    for (Found each : found) {
+      BitSet purpose = new BitSet();
+      int cost = Math.max(GOOD_COST, costs.of(each.steps));
+      each.goals.stream()
+          .filter(it -> subject.isWanted(it) && !taken.get(it) && pool.costOf(it) > cost)
+          .forEach(purpose::set);
+      if (!purpose.isEmpty()) {
+        taken.or(purpose);
+        needed.add(each.steps);
+        purposes.add(purpose);
+      }
+    }
+    long must = Math.max(4 * LEAST_MILLIS, end - subject.nowMillis());
+    List<Optional<Row>> whole = subject.confirm(needed, must);
+    List<Integer> usable = IntStream.range(0, needed.size()).filter(i -> whole.get(i).isPresent()).boxed().toList();
+    List<Row> rows = usable.stream().map(i -> whole.get(i).orElseThrow()).toList();
+    rows.forEach(pool::add);
+    List<List<Step>> shrunk =
+        new Shrinker(costs, false)
+            .shrink(
+                rows.stream().map(Row::steps).toList(),
+                attempts -> {
+                  Iterator<Optional<Probe>> probes =
+                      subject
+                          .probe(attempts.stream().map(Shrinker.Attempt::steps).toList(), end - subject.nowMillis())
+                          .iterator();
+                  return attempts.stream()
+                      .map(it -> serves(probes.next(), rows.get(it.index()), purposes.get(usable.get(it.index()))))
+                      .toList();
+                },
+                () -> subject.nowMillis() < end);
+    boolean isLate = subject.nowMillis() >= end;
+    List<List<Step>> changed =
+        IntStream.range(0, rows.size())
+            .filter(i -> !shrunk.get(i).equals(rows.get(i).steps()))
+            .mapToObj(shrunk::get)
+            .toList();
+    subject.confirm(changed, must).stream().flatMap(Optional::stream).forEach(pool::add);
+    return isLate ? rows.size() - changed.size() : 0;
+  }
+
+  private static boolean serves(Optional<Probe> probe, Row whole, BitSet purpose) {
+    return probe
+        .filter(it -> it.goals().containsAll(purpose) && it.textSize() > 0)
+        .filter(it -> it.failures() + it.oddities() <= whole.probe().failures() + whole.probe().oddities())
+        .isPresent();
+  }
+
+  /** Whether a person can follow a row, and a project's own build can run it. */
+  private boolean isReadable(Row row) {
+    return row.tolerated().isEmpty()
+        && !row.has(Row.Trait.USES_STUBS)
+        && !row.has(Row.Trait.LEAKS_EXCEPTION)
+        && row.calls().size() - row.fixtureSize() <= MAX_OWN_STEPS
+        && costs.distance(row) <= MAX_DISTANCE
+        && costs.width(row) + row.probe().textSize() <= MAX_WIDTH;
+  }
+
+  /** The most valuable readable rows meet the mutants first, so they get the credit for them. */
+  private List<Row> withKills(long millis) {
+    long end = subject.nowMillis() + millis;
+    List<Row> rows = pool.rows();
+    List<Row> first = rowsOf(RowChoice.of(rows.stream().filter(this::isReadable).toList(), subject, costs));
+    Set<Row> isFirst = identitySet(first);
+    Map<Boolean, List<Row>> rest =
+        rows.stream()
+            .filter(it -> !isFirst.contains(it))
+            .sorted(Comparator.comparingInt(costs::of))
+            .collect(Collectors.partitioningBy(this::isReadable));
+    List<Row> all = new ArrayList<>(challenged(first, millis * 3 / 10));
+    all.addAll(challenged(rest.getOrDefault(true, List.of()), millis / 8));
+    subject.kill(pool.variants(), millis / 6).stream().flatMap(Optional::stream).forEach(all::add);
+    all.addAll(challenged(rest.getOrDefault(false, List.of()), (end - subject.nowMillis()) / 2));
+    all.addAll(subject.searchKillers(first.size() / 2 + EXTRA_KILLERS, end - subject.nowMillis()));
+    return all;
+  }
+
+  private List<Row> challenged(List<Row> rows, long millis) {
+    Iterator<Optional<Row>> killers =
+        subject.kill(rows.stream().map(Row::steps).toList(), millis).iterator();
+    return rows.stream().map(row -> killers.next().map(it -> row.withKills(it.kills())).orElse(row)).toList();
+  }
+
+  private static List<Row> rowsOf(List<RowChoice.Pick> picks) {
+    return picks.stream().map(RowChoice.Pick::row).toList();
+  }
+
+  private static Set<Row> identitySet(Collection<Row> rows) {
+    Set<Row> all = Collections.newSetFromMap(new IdentityHashMap<>());
+    all.addAll(rows);
+    return all;
+  }
+
+  private Result choose(List<Row> rows, int unpolished, long millis) {
+    List<RowChoice.Pick> picks =
+        RowChoice.of(rows.stream().filter(this::isReadable).toList(), subject, costs);
+    List<Row> chosen = new ArrayList<>(rowsOf(picks));
+    Set<Row> isChosen = identitySet(chosen);
+    BitSet reached = new BitSet();
+    chosen.forEach(it -> it.probe().goals().stream().forEach(reached::set));
+    // A costly row often has the goals of cheaper ones too.
+    for (Row each : rows.stream().sorted(Comparator.<Row>comparingInt(costs::of).reversed()).toList()) {
+      int cost = costs.of(each);
+      boolean isNeeded =
+          !each.kills().isEmpty()
+              || each.probe().goals().stream()
+                  .anyMatch(it -> subject.isWanted(it) && !reached.get(it) && pool.costOf(it) >= cost);
+      if (isNeeded && isChosen.add(each)) {
+        chosen.add(each);
+        each.probe().goals().stream()
+            .filter(it -> pool.costOf(it) >= cost / 2)
+            .forEach(reached::set);
+      }
+    }
+    Iterator<Boolean> varies = subject.varies(chosen.stream().map(Row::steps).toList()).iterator();
+    chosen.removeIf(_ -> varies.next());
+    Set<Row> stable = identitySet(chosen);
+    return new Result(
+        new AllocationLoops(subject).of(chosen, Math.max(LEAST_MILLIS / 3, millis / 8)),
+        picks.stream()
+            .filter(it -> it.worth() >= LEAST_WORTH && stable.contains(it.row()))
+            .map(RowChoice.Pick::row)
+            .toList(),
+        unpolished);
+  }
+}

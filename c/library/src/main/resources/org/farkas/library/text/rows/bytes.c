@@ -1,0 +1,2 @@
+/* A string literal and its size. */
+#define BYTES(literal) literal, sizeof literal - 1

@@ -1,0 +1,1 @@
+#define show_calls() SHOW_AS("calls", show_text(farkas_calls()))

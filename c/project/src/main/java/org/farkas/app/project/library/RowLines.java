@@ -1,0 +1,131 @@
+package org.farkas.app.project.library;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.farkas.app.committed.text.Tokens;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.library.text.RowSheet;
+import org.farkas.rows.Argument;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the rows in the text of a test, in any layout, and changes their expected texts. */
+@NullMarked
+final class RowLines {
+  /** It stands before code whose rows print their results in place of comparing them. */
+  static final String RECORDING =
+      """
+      #define FARKAS_RECORD(number, ...) do { const char *farkas_next; ROW_RUN(__VA_ARGS__); \
+      farkas_next = row_text(); fprintf(stderr, "\\n@row %d ", number); \
+      while (*farkas_next) fprintf(stderr, "%02x", *farkas_next++ & 255); \
+      fprintf(stderr, ".\\n"); fflush(stderr); } while (0)
+      """;
+
+  private static final Pattern RESULT = Pattern.compile("@row (\\d{1,7}) ((?:[0-9a-f]{2})*+)\\.");
+
+  private final String source;
+  private final Tokens tokens;
+  private final List<Line> lines = new ArrayList<>();
+
+  /**
+   * One row, by the indexes of its tokens.
+   *
+   * @param comma that of its closing parenthesis if it has no expected text
+   */
+  private record Line(int name, int comma, int close) {}
+
+  RowLines(String source) {
+    this.source = source;
+    this.tokens = new Tokens(source);
+    for (int i = 0; i < tokens.size(); i++) {
+      if (tokens.is(i, "ROW") && tokens.is(i + 1, "(") && !tokens.is(i - 1, "define")) {
+        int close = tokens.next(i + 2, ")");
+        if (close < tokens.size()) {
+          lines.add(new Line(i, tokens.next(i + 2, ",", ")"), close));
+        }
+      }
+    }
+  }
+
+  /** Takes a line of a recording program. Returns false if it is none. */
+  static boolean take(String line, Map<Integer, String> results) {
+    Matcher result = RESULT.matcher(line);
+    if (result.matches()) {
+      results.put(Integer.valueOf(result.group(1)), Argument.decoded(result.group(2)));
+    }
+    return result.matches();
+  }
+
+  int size() {
+    return lines.size();
+  }
+
+  /** The line of a row in the text, from 1. */
+  long lineOf(int row) {
+    return 1 + source.substring(0, tokens.start(lines.get(row).name)).chars().filter(it -> it == '\n').count();
+  }
+
+  String callOf(int row) {
+    Line line = lines.get(row);
+    return source.substring(tokens.start(line.name + 2), tokens.start(line.comma)).strip().replaceAll("\\s*\\R\\s*", " ");
+  }
+
+  /** The expected text as it is written, with the pieces of a split literal joined. */
+  String literalOf(int row) {
+    Line line = lines.get(row);
+    return IntStream.range(line.comma + 1, line.close)
+        .mapToObj(tokens::text)
+        .reduce((one, next) -> one.endsWith("\"") && next.startsWith("\"") ? one.substring(0, one.length() - 1) + next.substring(1) : one + next)
+        .orElse("");
+  }
+
+  /** Whether the user has left the expected text to Farkas. */
+  boolean isOpen(int row) {
+    return literalOf(row).isEmpty() || literalOf(row).equals('"' + RowSheet.UNKNOWN + '"');
+  }
+
+  /** Whether a row expects a text. One that the user has spelled otherwise counts as another. */
+  boolean expects(int row, String text) {
+    return literalOf(row).equals(quoted(text));
+  }
+
+  static String quoted(String text) {
+    return CharacterText.string(text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  /** The text in which the rows print their results, with numbers from a first one on. */
+  String recording(int first) {
+    StringBuilder text = new StringBuilder(source);
+    for (int i = lines.size() - 1; i >= 0; i--) {
+      Line line = lines.get(i);
+      String expected = source.substring(tokens.start(line.comma), tokens.start(line.close));
+      text.replace(tokens.start(line.comma), tokens.start(line.close), expected.replaceAll("[^\\n]", ""));
+      text.replace(tokens.start(line.name), tokens.end(line.name + 1), "FARKAS_RECORD(%d, ".formatted(first + i));
+    }
+    return text.toString();
+  }
+
+  /** The text with other expected texts for the rows with some indexes. Nothing else changes. */
+  String expecting(Map<Integer, String> results) {
+    StringBuilder text = new StringBuilder(source);
+    for (int i = lines.size() - 1; i >= 0; i--) {
+      Line line = lines.get(i);
+      String result = results.get(i);
+      if (result != null && line.comma + 1 < line.close) {
+        text.replace(tokens.start(line.comma + 1), tokens.end(line.close - 1), RowSheet.literal(result));
+      } else if (result != null) {
+        text.insert(tokens.start(line.close), (line.comma == line.close ? ", " : "") + RowSheet.literal(result));
+      }
+    }
+    return text.toString();
+  }
+
+  /** What a user is told about a row that has another result. */
+  String difference(String file, long firstLine, int row, String result) {
+    return "%s:%d: %s is %s, expected %s".formatted(file, firstLine + lineOf(row) - 1, callOf(row), quoted(result), literalOf(row));
+  }
+}
