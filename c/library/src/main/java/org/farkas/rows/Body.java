@@ -64,7 +64,7 @@ public final class Body {
       List<Body> hosts = byStart.computeIfAbsent(start, _ -> new ArrayList<>());
       hosts.stream()
           .filter(it -> it.canRun(each, signatures))
-          .max(Comparator.comparingInt(it -> it.rows.size() - 2 * it.shapes.size()))
+          .max(Comparator.comparingInt(it -> Math.min(it.rows.size(), 2) - it.shapes.size()))
           .ifPresentOrElse(it -> it.take(each), () -> hosts.add(each));
     }
     return byStart.values().stream().flatMap(List::stream).toList();
@@ -82,6 +82,7 @@ public final class Body {
       Signature.Parameter parameter = signatures.get(step.operation()).parameters().get(i);
       Argument each = step.arguments().get(i);
       boolean isOpen = !step.quiet() && !step.isRelease() && parameter.takesFromRows(each);
+      shape.append(isOpen && each.data().indexOf(0) >= 0 ? "sized" : "");
       shape.append(isOpen || parameter.kind() == Signature.Kind.DERIVED ? each.mode() : each);
     }
     return shape.toString();

@@ -89,6 +89,11 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
         .anyMatch(i -> parameters.get(i).isData(step.arguments().get(i)));
   }
 
+  /** A structure or a stream that a row builds for one call is no fixture. */
+  private boolean isArgument(Step maker) {
+    return subject.signatures().get(maker.operation()).use() == Signature.Use.HELPER;
+  }
+
   private Optional<Place> firstOf(int type, List<Step> steps) {
     return templates.objectsOf(steps).stream()
         .filter(it -> templates.typeOf(steps, it) == type)
@@ -103,7 +108,7 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
       List<Step> calls = Steps.calls(steps);
       Optional<Place> object =
           firstOf(type, calls).filter(it -> calls.stream().flatMap(Step::sources).anyMatch(it::equals));
-      if (object.isEmpty()) {
+      if (object.isEmpty() || isArgument(calls.get(object.get().step()))) {
         continue;
       }
       uses++;
@@ -164,7 +169,7 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
             .toList();
     long paths = rows.stream().map(it -> it.probe().goals().size()).distinct().count();
     return rows.stream()
-        .filter(it -> paths > 2 && it.probe().textSize() <= 2 * GOOD_TEXT)
+        .filter(it -> paths > 1 && it.probe().textSize() <= 2 * GOOD_TEXT)
         .max(
             Comparator.comparingDouble(
                 it ->

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -84,9 +85,9 @@ final class RowChoice {
   }
 
   /** The rows that add a wanted goal or a kill to those before them, and the samples they need. */
-  static List<Pick> of(List<Row> rows, Subject subject, RowCosts costs) {
+  static List<Pick> of(List<Row> rows, Predicate<Row> isSample, Subject subject, RowCosts costs) {
     RowChoice choice = new RowChoice(subject, costs);
-    choice.offer(rows.stream().sorted(Comparator.comparingInt(costs::of)).toList());
+    choice.offer(rows.stream().sorted(Comparator.comparingInt(it -> isSample.test(it) ? 0 : costs.of(it))).toList());
     while (!choice.queue.isEmpty()) {
       Offer best = choice.queue.remove();
       double worth = choice.worthOf(best.candidate);

@@ -20,6 +20,12 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
   private static final int NULL_OBJECT = 16;
   private static final int ODD_NUMBER = 18;
   private static final int PADDED_INPUT = 12;
+  private static final int FILE = 6;
+  private static final int OTHER_BUFFER = 8;
+
+  /** Rows whose buffers have this size can share a body. */
+  static final int USUAL_BUFFER = 128;
+
   private static final int SAMPLE_FILE = 15;
   private static final int EDIT = 12;
   private static final int WIDTH_OF_SAMPLE_FILE = 70;
@@ -97,7 +103,7 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
     if (argument.hasSample()) {
       return SAMPLE_FILE + EDIT * argument.edits().size();
     } else if (parameter.isData(argument)) {
-      return vocabulary.distance(argument.data())
+      return vocabulary.distance(argument.data()) + (parameter.isStream() || argument.mode() == Argument.Mode.IN_FILE ? FILE : 0)
           + (argument.value() > 0 && parameter.variable() ? PADDED_INPUT : 0);
     } else if (parameter.isNumber(argument)) {
       return parameter.domain() == Signature.Domain.FLAGS
@@ -114,7 +120,7 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
               + Elements.of(parameter, argument).stream()
                   .mapToInt(it -> distance(Double.longBitsToDouble(it)))
                   .sum();
-      case DATA -> large;
+      case DATA -> argument.isMade() || argument.value() == USUAL_BUFFER || !parameter.variable() || parameter.isStream() ? 0 : large + OTHER_BUFFER;
       case NUMBER, ITEM, OBJECT, DERIVED, OTHER -> 0;
     };
   }

@@ -48,6 +48,7 @@ public final class RowFinder {
   private final RowCosts costs;
   private final RowPool pool;
   private final SplittableRandom random;
+  private List<Samples.Reader> readers = List.of();
 
   /** A list of steps that a search has found, with its goals. */
   public record Found(List<Step> steps, Goals goals) {}
@@ -75,11 +76,14 @@ public final class RowFinder {
     Variations variations = new Variations(costs, templates, random);
     offerStarts(templates, lists, Math.max(LEAST_MILLIS, millis / 3));
     log("samples and fixtures", start);
-    vary(variations, start + millis * 3 / 5);
+    vary(variations, start + millis * 2 / 5);
     log("variations", start);
-    int unpolished = addFound(found, Math.max(start + millis * 9 / 10, subject.nowMillis() + millis / 4));
+    addFound(found, Math.max(4 * LEAST_MILLIS, millis));
+    int unpolished = shrink(Math.max(start + millis * 4 / 5, subject.nowMillis() + millis / 4));
     log("shrinking", start);
-    vary(variations, start + millis);
+    vary(variations, start + millis * 9 / 10);
+    shrink(Math.max(start + millis, subject.nowMillis() + millis / 10));
+
     List<Row> rows = subject.hasMutants() ? withKills(mutantMillis) : pool.rows();
     log("mutants", start);
     Result result = choose(rows, unpolished, millis);
@@ -102,7 +106,7 @@ public final class RowFinder {
     List<List<Step>> plain = new ArrayList<>(templates.all());
     templates.all().forEach(it -> plain.add(templates.withOrdinaryValues(it, 0, 0, 1)));
     pool.offer(plain, millis / 6);
-    new Samples(subject, pool, costs.vocabulary(), random).offer(templates, millis / 3);
+    readers = new Samples(subject, pool, costs.vocabulary(), random).offer(templates, millis / 3);
     Fixtures fixtures = new Fixtures(subject, costs, templates);
     List<Row> objects = fixtures.find(found, pool.rows(), millis / 3);
     objects.forEach(pool::pin);
@@ -126,50 +130,51 @@ public final class RowFinder {
     }
   }
 
-  /** Shrinks the lists that have goals without a good row. Returns how many it could not finish. */
-  private int addFound(List<Found> found, long end) {
+  /** Adds the lists that have goals without a good row. Their data also goes to the best readers. */
+  private void addFound(List<Found> found, long millis) {
     BitSet taken = new BitSet();
     List<List<Step>> needed = new ArrayList<>();
-    List<BitSet> purposes = new ArrayList<>();
     for (Found each : found) {
-      BitSet purpose = new BitSet();
       int cost = Math.max(GOOD_COST, costs.of(each.steps));
-      each.goals.stream()
-          .filter(it -> subject.isWanted(it) && !taken.get(it) && pool.costOf(it) > cost)
-          .forEach(purpose::set);
-      if (!purpose.isEmpty()) {
-        taken.or(purpose);
+      int known = taken.cardinality();
+      each.goals.stream().filter(it -> subject.isWanted(it) && pool.costOf(it) > cost).forEach(taken::set);
+      if (taken.cardinality() > known) {
         needed.add(each.steps);
-        purposes.add(purpose);
       }
     }
-    long must = Math.max(4 * LEAST_MILLIS, end - subject.nowMillis());
-    List<Optional<Row>> whole = subject.confirm(needed, must);
-    List<Integer> usable = IntStream.range(0, needed.size()).filter(i -> whole.get(i).isPresent()).boxed().toList();
-    List<Row> rows = usable.stream().map(i -> whole.get(i).orElseThrow()).toList();
-    rows.forEach(pool::add);
+    subject.confirm(needed, millis).stream().flatMap(Optional::stream).forEach(pool::add);
+    List<String> texts =
+        needed.stream()
+            .flatMap(List::stream)
+            .flatMap(it -> it.arguments().stream())
+            .map(Argument::data)
+            .filter(it -> !it.isEmpty())
+            .distinct()
+            .toList();
+    pool.offer(readers.stream().flatMap(it -> texts.stream().map(it::with)).toList(), LEAST_MILLIS / 3);
+  }
+
+  /** Shrinks each row while it keeps its own goals. Returns how many it had no time for. */
+  private int shrink(long end) {
+    List<Row> rows = pool.rows().stream().filter(it -> !pool.goalsOf(it).isEmpty() && !pool.isPinned(it)).toList();
+    List<BitSet> purposes = rows.stream().map(pool::goalsOf).toList();
     List<List<Step>> shrunk =
         new Shrinker(costs, false)
             .shrink(
                 rows.stream().map(Row::steps).toList(),
                 attempts -> {
                   Iterator<Optional<Probe>> probes =
-                      subject
-                          .probe(attempts.stream().map(Shrinker.Attempt::steps).toList(), end - subject.nowMillis())
-                          .iterator();
-                  return attempts.stream()
-                      .map(it -> serves(probes.next(), rows.get(it.index()), purposes.get(usable.get(it.index()))))
-                      .toList();
+                      subject.probe(attempts.stream().map(Shrinker.Attempt::steps).toList(), end - subject.nowMillis()).iterator();
+                  return attempts.stream().map(it -> serves(probes.next(), rows.get(it.index()), purposes.get(it.index()))).toList();
                 },
                 () -> subject.nowMillis() < end);
     boolean isLate = subject.nowMillis() >= end;
-    List<List<Step>> changed =
-        IntStream.range(0, rows.size())
-            .filter(i -> !shrunk.get(i).equals(rows.get(i).steps()))
-            .mapToObj(shrunk::get)
-            .toList();
-    subject.confirm(changed, must).stream().flatMap(Optional::stream).forEach(pool::add);
-    return isLate ? rows.size() - changed.size() : 0;
+    Map<Boolean, List<Integer>> changed =
+        IntStream.range(0, rows.size()).boxed().collect(Collectors.partitioningBy(i -> !shrunk.get(i).equals(rows.get(i).steps())));
+    subject.confirm(changed.getOrDefault(true, List.of()).stream().map(shrunk::get).toList(), LEAST_MILLIS).stream()
+        .flatMap(Optional::stream)
+        .forEach(pool::add);
+    return isLate ? (int) changed.getOrDefault(false, List.of()).stream().filter(i -> !isReadable(rows.get(i))).count() : 0;
   }
 
   private static boolean serves(Optional<Probe> probe, Row whole, BitSet purpose) {
@@ -193,7 +198,7 @@ public final class RowFinder {
   private List<Row> withKills(long millis) {
     long end = subject.nowMillis() + millis;
     List<Row> rows = pool.rows();
-    List<Row> first = rowsOf(RowChoice.of(rows.stream().filter(this::isReadable).toList(), subject, costs));
+    List<Row> first = rowsOf(RowChoice.of(rows.stream().filter(this::isReadable).toList(), pool::isPinned, subject, costs));
     Set<Row> isFirst = identitySet(first);
     Map<Boolean, List<Row>> rest =
         rows.stream()
@@ -226,7 +231,7 @@ public final class RowFinder {
 
   private Result choose(List<Row> rows, int unpolished, long millis) {
     List<RowChoice.Pick> picks =
-        RowChoice.of(rows.stream().filter(this::isReadable).toList(), subject, costs);
+        RowChoice.of(rows.stream().filter(this::isReadable).toList(), pool::isPinned, subject, costs);
     List<Row> chosen = new ArrayList<>(rowsOf(picks));
     Set<Row> isChosen = identitySet(chosen);
     BitSet reached = new BitSet();

@@ -2,6 +2,7 @@ package org.farkas.rows;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -119,6 +120,17 @@ final class RowPool {
   void pin(Row row) {
     pinned.add(row);
     add(row);
+  }
+
+  boolean isPinned(Row row) {
+    return pinned.stream().anyMatch(it -> it.steps().equals(row.steps()));
+  }
+
+  /** The wanted goals of which a row is the cheapest. */
+  BitSet goalsOf(Row row) {
+    BitSet own = new BitSet();
+    row.probe().goals().stream().filter(it -> subject.isWanted(it) && row.equals(cheapest.get(it))).forEach(own::set);
+    return own;
   }
 
   /** The cost of the cheapest row with a goal; the greatest integer if there is none. */

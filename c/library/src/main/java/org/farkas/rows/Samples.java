@@ -2,6 +2,7 @@ package org.farkas.rows;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,11 @@ import org.jspecify.annotations.NullMarked;
 /** Gives the project's samples to the parameters that understand them. */
 @NullMarked
 record Samples(Subject subject, RowPool pool, Vocabulary vocabulary, SplittableRandom random) {
+  /** The sample that a reader sees first is at most so long, with its text. */
+  private static final int SHOWN_SAMPLE = 170;
+
+  private static final int BEST_READERS = 3;
+
   private static final int FIRST_TRIES = 16;
   private static final int MOST_RUNS = 6_000;
 
@@ -21,7 +27,7 @@ record Samples(Subject subject, RowPool pool, Vocabulary vocabulary, SplittableR
   private static final int LEAST_PATHS = 2;
 
   /** A data parameter in the shortest list that calls its operation. */
-  private record Reader(List<Step> steps, int position) {
+  record Reader(List<Step> steps, int position) {
     List<Step> with(String data) {
       Step last = steps.getLast();
       return Steps.with(
@@ -37,15 +43,15 @@ record Samples(Subject subject, RowPool pool, Vocabulary vocabulary, SplittableR
         Signature.Parameter parameter = subject.signatures().get(last.operation()).parameters().get(i);
         Argument given = last.arguments().get(i);
         if (parameter.isData(given)) {
-          all.putIfAbsent(List.of(last.operation(), i, given.mode()), new Reader(steps, i));
+          all.putIfAbsent(List.of(last.operation(), i, given.mode()), new Reader(templates.withOrdinaryValues(steps, 0, 0, 0), i));
         }
       }
     }
     return List.copyOf(all.values());
   }
 
-  /** Offers the pool the samples, and more of them for the parameters that react to more. */
-  void offer(Templates templates, long millis) {
+  /** Offers the pool the samples, and more of them for the parameters that react to more. Returns the best of these. */
+  List<Reader> offer(Templates templates, long millis) {
     List<String> samples = vocabulary.samples;
     List<Reader> readers = samples.isEmpty() ? List.of() : readers(templates);
     List<String> some =
@@ -73,5 +79,28 @@ record Samples(Subject subject, RowPool pool, Vocabulary vocabulary, SplittableR
     Collections.shuffle(all, random);
     all.addAll(0, first);
     pool.offer(all, millis / 2);
+    List<Reader> best =
+        IntStream.range(0, readers.size())
+            .filter(i -> reach[i] > 0 || samples.size() < LEAST_PATHS * 2)
+            .boxed()
+            .sorted(Comparator.comparingLong(i -> -reach[i]))
+            .limit(BEST_READERS)
+            .map(readers::get)
+            .toList();
+    best.forEach(it -> pinRichest(it, millis / 8));
+    return best;
+  }
+
+  /** The cheapest rows hide many mistakes, so each reader also keeps one whole sample. */
+  private void pinRichest(Reader reader, long millis) {
+    List<String> texts = vocabulary.samples.stream().filter(it -> it.length() < SHOWN_SAMPLE / 2).toList().reversed();
+    List<List<Step>> batch = texts.stream().limit(MOST_RUNS / 20).map(reader::with).toList();
+    List<Optional<Probe>> probes = subject.probe(batch, millis);
+    IntStream.range(0, batch.size())
+        .filter(i -> probes.get(i).filter(it -> it.isFlawless() && it.textSize() + texts.get(i).length() <= SHOWN_SAMPLE).isPresent())
+        .boxed()
+        .max(Comparator.comparingInt(i -> probes.get(i).orElseThrow().goals().size()))
+        .flatMap(i -> subject.confirm(List.of(batch.get(i)), millis).getFirst())
+        .ifPresent(pool::pin);
   }
 }

@@ -67,7 +67,7 @@ public record Signature(
       List<Long> choices,
       boolean constant,
       boolean nullable,
-      boolean variable) {
+      boolean variable, boolean isStream) {
     /** Whether a number is among its values. */
     boolean allows(long number) {
       int unused = Long.SIZE - bits;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 record Simplifications(RowCosts costs, boolean least) {
   private static final long[] USUAL_NUMBERS = {1, 0, 2, 8, 16, 64, 100, 256, 1000, 4096, -1, 100_000};
   private static final double[] USUAL_REALS = {1, 0, -1, 0.5, 100, 1000};
-  private static final long[] USUAL_CAPACITIES = {0, 16, 64, 256, 1024};
+  private static final long[] USUAL_CAPACITIES = {0, RowCosts.USUAL_BUFFER, 16, 64, 1024};
 
   /** Each supplier makes one form, so that only the tried ones cost time. */
   List<Supplier<List<Step>>> of(List<Step> steps) {
@@ -99,8 +99,7 @@ record Simplifications(RowCosts costs, boolean least) {
       addElements(parameter, given, all);
     }
     if (parameter.kind() == Signature.Kind.DATA && given.mode() == Argument.Mode.VALUE) {
-      LongStream.of(USUAL_CAPACITIES)
-          .filter(it -> it < given.value() && (it > 0 || parameter.isData(given)))
+      LongStream.of(USUAL_CAPACITIES).filter(it -> it == RowCosts.USUAL_BUFFER ? !least && given.value() > 0 : it < given.value() && (it > 0 || parameter.isData(given)))
           .forEach(it -> all.add(() -> given.withValue(it)));
     }
     return all;

@@ -124,6 +124,8 @@ final class Templates {
         } else if (parameter.isData(given) && parameter.kind() == Signature.Kind.ITEM) {
           changed = changed.with(i, Argument.of(Argument.Mode.ITEM, number));
           count++;
+        } else if (parameter.kind() == Signature.Kind.DATA && given.mode() == Argument.Mode.VALUE && !parameter.isData(given)) {
+          changed = changed.with(i, given.withValue(RowCosts.USUAL_BUFFER));
         } else if (parameter.isData(given) && parameter.constant()) {
           List<String> words = Vocabulary.PLAIN_WORDS;
           changed = changed.with(i, given.withData(words.get((round + 3 * count) % words.size())).withValue(0));

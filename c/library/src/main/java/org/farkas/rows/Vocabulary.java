@@ -27,8 +27,10 @@ public final class Vocabulary {
 
   private static final int UNKNOWN_BINARY_PAIR = 2;
   private static final int UNKNOWN_WORD = 7;
-  private static final int UNKNOWN_NUMBER = 2;
-  private static final int NUMBER_WITH_MANY_DIGITS = 6;
+  private static final int UNKNOWN_NUMBER = 5;
+  private static final int NUMBER_OF_SOURCES = 2;
+  private static final int UNPRINTABLE_IN_TEXT = 14;
+  private static final int NUMBER_WITH_MANY_DIGITS = 9;
 
   /** Whole inputs, the shorter ones first. */
   final List<String> samples;
@@ -70,6 +72,7 @@ public final class Vocabulary {
       tokens.stream().filter(it -> it.length() <= MAX_KEYWORD).forEach(all::add);
     }
     knownTokens.addAll(keywords);
+    all.addAll(PLAIN_WORDS);
     this.words = List.copyOf(all);
   }
 
@@ -115,7 +118,7 @@ public final class Vocabulary {
   /** Most formats treat all numbers alike, and all words that their code does not name. */
   private String classOf(String token) {
     int kind = kindOf(token.charAt(0));
-    return kind == 0 || (kind == 'a' && token.length() > 1 && keywords.contains(token))
+    return kind == 0 || (kind == 'a' && keywords.contains(token))
         ? token
         : Character.toString(kind);
   }
@@ -147,14 +150,18 @@ public final class Vocabulary {
     }
     List<String> tokens = tokens(text);
     int distance = 0;
+    boolean isText = hasSamples && 2 * text.chars().filter(Vocabulary::isPrintable).count() >= text.length();
     for (String each : tokens) {
       if (knownTokens.contains(each)) {
         continue;
       }
       if (isNumber(each)) {
-        distance += each.length() <= ORDINARY_DIGITS ? UNKNOWN_NUMBER : NUMBER_WITH_MANY_DIGITS;
+        distance +=
+            each.length() > ORDINARY_DIGITS
+                ? NUMBER_WITH_MANY_DIGITS
+                : each.length() == 1 || isNearKnown(Long.parseLong(each)) ? NUMBER_OF_SOURCES : UNKNOWN_NUMBER;
       } else {
-        distance += isWord(each) ? UNKNOWN_WORD + each.length() / 2 : 1;
+        distance += isWord(each) ? UNKNOWN_WORD + each.length() / 2 : isText && !isPrintable(each.charAt(0)) ? UNPRINTABLE_IN_TEXT : 1;
       }
     }
     for (String each : pairs(tokens)) {

@@ -36,7 +36,8 @@ final class Signatures {
     return switch (operation.purpose()) {
       case CALL, PROGRAM ->
           operation.setsUp() || operation.name().startsWith("std::") ? Signature.Use.HELPER : Signature.Use.CALL;
-      case LITERAL, ARRAY, FIXTURE, FREE, FEED, VIEW -> Signature.Use.HELPER;
+      case FIXTURE -> Signature.Use.CALL;
+      case LITERAL, ARRAY, FREE, FEED, VIEW -> Signature.Use.HELPER;
       case ZEROED, ASSIGN -> Signature.Use.INVENTED;
       case FAIL_ALLOCATION -> Signature.Use.FAILED_ALLOCATION;
       case FAIL_CALLBACK -> Signature.Use.FAILED_CALLBACK;
@@ -74,6 +75,6 @@ final class Signatures {
         it.choices().stream().map(CType.EnumConstant::value).toList(),
         it.isConstant(),
         it.mayBeNull() && it.role() != Role.END && it.role() != Role.NOTHING && !(operation.purpose() == ApiOperation.Purpose.ASSIGN && it.member().isEmpty()),
-        it.elements() == 0 && !it.isEmbeddedArray() && !it.passes(CppInterface.Passing.ELEMENTS));
+        it.elements() == 0 && !it.isEmbeddedArray() && !it.passes(CppInterface.Passing.ELEMENTS), it.role() == Role.STREAM);
   }
 }

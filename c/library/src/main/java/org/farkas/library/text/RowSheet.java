@@ -95,8 +95,17 @@ public record RowSheet(List<Piece> pieces, List<Table> tables) {
 
   /** A text as the second argument of a row. */
   public static String literal(String text) {
-    String whole = CharacterText.string(text.getBytes(StandardCharsets.ISO_8859_1));
-    return whole.length() <= WIDTH - 10 ? whole : ValueText.string(text).replaceAll("\n +", "\n        ");
+    List<String> lines = new ArrayList<>(List.of(""));
+    for (String word : text.split("(?<= )|(?<=[^ ]{%d})(?=\\n)".formatted(MAX_PADDING), -1)) {
+      boolean fits = lines.getLast().isEmpty() || quoted(lines.getLast() + word).length() <= WIDTH - 10;
+      lines.add(fits ? lines.removeLast() + word : word);
+    }
+    return lines.stream().map(RowSheet::quoted).collect(Collectors.joining("\n        "));
+  }
+
+  /** A text as one string literal. */
+  public static String quoted(String text) {
+    return CharacterText.string(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   public Stream<Entry> entries() {

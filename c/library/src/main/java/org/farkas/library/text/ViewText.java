@@ -130,11 +130,16 @@ final class ViewText {
       return List.of(standard(index, "it") + ";");
     }
     List<String> all = new ArrayList<>();
-    if (!isCpp && view.parts().stream().anyMatch(ViewText::loops)) {
+    ViewPart first = view.parts().getFirst();
+    if (view.parts().size() == 1 && first.isSingle() && first.form().kind().compareTo(Form.Kind.REAL) > 0) {
+      all.addAll(isCpp || view.byValue() ? List.of() : List.of("if (!it) { show_set(it); return; }"));
+      all.addAll(single(view, first, ""));
+      return all;
+    } else if (!isCpp && view.parts().stream().anyMatch(ViewText::loops)) {
       all.add("long i;");
     }
     all.add(isCpp || view.byValue() ? "show_word(\"{\");" : "if (!show_open(it)) return;");
-    view.parts().forEach(it -> all.addAll(part(view, it, view.parts().size() > 1)));
+    view.parts().forEach(it -> all.addAll(part(view, it, true)));
     all.add("show_close();");
     return all;
   }
@@ -220,7 +225,7 @@ final class ViewText {
 
   private String expression(Views.View view, ViewPart part) {
     if (part.kind() != ViewPart.Kind.GETTER) {
-      return part.member().map(it -> member(view, it)).orElse("") + (part.kind() == ViewPart.Kind.MEMBER ? "" : "[i]");
+      return part.member().map(it -> member(view, it)).orElse("") + (part.kind() == ViewPart.Kind.MEMBER ? "" : part.label().isEmpty() ? "[i]" : "[0]");
     }
     ApiOperation getter = api.operations().get(part.operation());
     List<String> arguments =

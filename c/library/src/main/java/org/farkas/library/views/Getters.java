@@ -60,7 +60,14 @@ final class Getters {
     this.learnt = learnt;
     this.type = type;
     List<Integer> all = IntStream.range(0, api.operations().size()).filter(this::mayObserve).boxed().toList();
-    UnaryOperator<String> labels = labels(all.stream().map(it -> api.operations().get(it).name()).toList());
+    String own = api.declare(api.types().get(type).type(), "").toLowerCase(Locale.ROOT);
+    UnaryOperator<String> common = labels(all.stream().map(it -> api.operations().get(it).name()).toList());
+    UnaryOperator<String> labels =
+        name -> {
+          String label = common.apply(name);
+          String start = label.substring(0, label.indexOf('_') + 1);
+          return start.length() > 3 && own.contains(start.toLowerCase(Locale.ROOT)) && !label.matches(".*_(at|in|)") ? label.substring(start.length()) : label;
+        };
     List<List<ViewPart>> withIndex = new ArrayList<>();
     for (int each : all) {
       List<ViewPart> forms = formsOf(each, labels.apply(api.operations().get(each).name()));
@@ -202,7 +209,8 @@ final class Getters {
     if (result.role() == Role.NOTHING || (result.type() == type && result.isByValue() && api.cpp().isPresent())) {
       return List.of();
     } else if (views.ofResult(index) != Form.NONE && members.mayOwn(form.view())) {
-      return Stream.concat(IntStream.of(Form.NONE).boxed(), releases(Form.NONE).boxed())
+      // Without evidence, freeing is the safer guess: a fault only mutes a view, and a leak loses the row.
+      return Stream.concat(releases(Form.NONE).boxed(), Stream.of(Form.NONE))
           .map(it -> Form.ofObject(form.type(), members.ofResult(operation, it), true))
           .toList();
     }

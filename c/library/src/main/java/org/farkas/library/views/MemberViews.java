@@ -239,6 +239,10 @@ public final class MemberViews {
             .map(it -> ViewPart.around(ViewPart.Kind.COUNTED, 0, it));
       } else if (BACKWARDS.matcher(member.name()).matches()) {
         return Optional.empty();
+      } else if (PoolTypes.isPlainNumber(pointer.pointee()) && !pointer.pointee().isByte()) {
+        ViewPart isSet = ViewPart.ofMember(ViewPart.Kind.MEMBER, member, Form.of(Form.Kind.NUMBER, pointer));
+        ViewPart first = ViewPart.ofMember(ViewPart.Kind.ELEMENT, member, Form.ofNumber(pointer.pointee(), List.of()));
+        return Optional.of(ViewPart.around(ViewPart.Kind.IF, 0, List.of(isSet, first.labelled(member.name()))));
       }
     }
     return formOf(member.type()).map(single);

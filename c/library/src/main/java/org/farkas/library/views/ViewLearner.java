@@ -304,7 +304,7 @@ public final class ViewLearner {
     List<ViewPart> descents =
         trials.stream()
             .filter(it -> descends(it.part()))
-            .filter(it -> it.values() > 0 || it.part().singles().anyMatch(each -> each.form().byValue() && views.showsContents(each.form().view())))
+            .filter(it -> it.values() > 0 || it.part().headSize() > 0 || it.part().singles().anyMatch(each -> each.form().byValue() && views.showsContents(each.form().view())))
             .map(Trial::part)
             .filter(it -> !MemberViews.BACKWARDS.matcher(it.label()).matches())
             .sorted(Comparator.comparing(ViewPart::isSingle).thenComparing(it -> it.label().matches("(?i).*(next|sibling).*")))

@@ -34,7 +34,7 @@ public record ViewPart(
   /** {@code views.h} has the same names, in this order. */
   public enum Kind {
     MEMBER,
-    /** The element at the index of the loop, of an array that a member points to. */
+    /** The element at the index of the loop, of an array that a member points to. With a label, the first. */
     ELEMENT,
     /** The same of an array that is a member. */
     SLOT,

@@ -18,6 +18,8 @@ enum {
   MAX_VIEW_DEPTH = 24,
   MAX_ROUNDS = 2000, /* A longer loop makes its view unusable. */
   MAX_VISITED = 128,
+  MAX_COMPARED_PARTS = 32,
+  VIEW_NOTES = 200, /* The notes of a getter in a view have numbers from here on. */
   MAX_SHOWN_BYTES = 1 << 20,
   OUTPUT_BYTES = 256, /* ViewPart.java has the same size. */
   NUMBER_BYTES = 32,
@@ -58,6 +60,7 @@ struct scope {
   int of_test;
   long index;
   void *key;
+  uint64_t firsts[MAX_COMPARED_PARTS]; /* The parts of a loop have shown this in its first round. */
 };
 
 struct showing showing;
@@ -374,6 +377,19 @@ static void finish_reading(const struct part *part, struct reading *reading) {
   }
 }
 
+/* Some row should show a value of each part, and one that differs from that of the first round. */
+static void note_value(const struct part *part, struct scope *scope, uint64_t sum, int has_value) {
+  uint64_t *first = &scope->firsts[(uintptr_t)part / sizeof *part % MAX_COMPARED_PARTS];
+  int is_getter = part->kind == PART_GETTER;
+  int owner = is_getter ? part->operation : -1 - (scope->view - views);
+  if (scope->index == 0) {
+    *first = sum;
+  }
+  if (has_value && (is_getter ? library.operations[owner].wanted : feedback.notes_wanted)) {
+    hit(goal_of_note(part->offset << 8 | (VIEW_NOTES + (*first != sum)), owner));
+  }
+}
+
 /* A part with a label is left out if it is zero, NULL or empty. Returns whether it is not NULL. */
 static int show_single(const struct part *part, struct scope *scope) {
   static const char label[] = "................................";
@@ -382,10 +398,12 @@ static int show_single(const struct part *part, struct scope *scope) {
   int visited_before = visited_count;
   read_part(part, scope, &reading);
   put(label, MIN(part->label_size, (int)sizeof label - 1));
-  showing.shown.sum += part->offset + part->operation + scope->index;
+  showing.shown.sum = 0;
   if (reading.at) {
     show_value(&part->form, reading.at);
   }
+  note_value(part, scope, showing.shown.sum, showing.shown.values > before.values);
+  showing.shown.sum += mix(before.sum + part->offset + part->operation + scope->index);
   if (part->label_size > 0 && showing.shown.values == before.values) {
     showing.shown = before;
   }
@@ -471,7 +489,7 @@ void show_object(int index, void *object, int of_test) {
   }
   note_visit(index, object);
   put("{", 1);
-  show_parts(view->parts, view->part_count, &(struct scope){view, object, of_test, 0, 0});
+  show_parts(view->parts, view->part_count, &(struct scope){.view = view, .object = object, .of_test = of_test});
   put("}", 1);
   depth--;
 }

@@ -96,8 +96,8 @@ static inline void row_compare(void)
     row_now = row_mark;
     if (row_mark.size > 0) row_put(';');
     if (start == size && start == old_end) { show_word("no change"); return; }
-    while (start > 0 && (start < 40 || now[start - 1] != ' ')) start--;
-    while (end < size && (size - end < 40 || now[end] != ' ')) end++;
+    while (start > 0 && (size < 100 || start < 30 || now[start - 1] != ' ')) start--;
+    while (end < size && (size < 100 || size - end < 30 || now[end] != ' ')) end++;
     show_word(start > 0 ? "... " : "");
     while (start < end) row_put(now[start++]);
     if (end < size) show_word("...");

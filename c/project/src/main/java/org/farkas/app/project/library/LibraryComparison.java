@@ -142,7 +142,7 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
 
   /** The text of a row with escapes, but without quotes. */
   private static String plain(String text) {
-    String quoted = RowLines.quoted(text);
+    String quoted = RowSheet.quoted(text);
     return text.isEmpty() ? "nothing" : quoted.substring(1, quoted.length() - 1);
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +7,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.farkas.app.committed.text.Tokens;
-import org.farkas.emit.syntax.CharacterText;
 import org.farkas.library.text.RowSheet;
 import org.farkas.rows.Argument;
 import org.jspecify.annotations.NullMarked;
@@ -90,11 +88,7 @@ final class RowLines {
 
   /** Whether a row expects a text. One that the user has spelled otherwise counts as another. */
   boolean expects(int row, String text) {
-    return literalOf(row).equals(quoted(text));
-  }
-
-  static String quoted(String text) {
-    return CharacterText.string(text.getBytes(StandardCharsets.ISO_8859_1));
+    return literalOf(row).equals(RowSheet.quoted(text));
   }
 
   /** The text in which the rows print their results, with numbers from a first one on. */
@@ -126,6 +120,6 @@ final class RowLines {
 
   /** What a user is told about a row that has another result. */
   String difference(String file, long firstLine, int row, String result) {
-    return "%s:%d: %s is %s, expected %s".formatted(file, firstLine + lineOf(row) - 1, callOf(row), quoted(result), literalOf(row));
+    return "%s:%d: %s is %s, expected %s".formatted(file, firstLine + lineOf(row) - 1, callOf(row), RowSheet.quoted(result), literalOf(row));
   }
 }
