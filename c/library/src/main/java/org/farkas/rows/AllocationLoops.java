@@ -23,10 +23,15 @@ record AllocationLoops(Subject subject) {
   private OptionalInt failingStep(Row row) {
     int[] all =
         row.steps().stream()
-            .filter(it -> subject.signatures().get(it.operation()).use() == Signature.Use.FAILED_ALLOCATION)
+            .filter(
+                it ->
+                    subject.signatures().get(it.operation()).use()
+                        == Signature.Use.FAILED_ALLOCATION)
             .mapToInt(Step::id)
             .toArray();
-    return all.length == 1 && !row.has(Row.Trait.KEEPS_STATE) ? OptionalInt.of(all[0]) : OptionalInt.empty();
+    return all.length == 1 && !row.has(Row.Trait.KEEPS_STATE)
+        ? OptionalInt.of(all[0])
+        : OptionalInt.empty();
   }
 
   private static List<Step> failing(Row row, int step, int number) {
@@ -58,18 +63,24 @@ record AllocationLoops(Subject subject) {
         Row first = groups.get(i).getFirst();
         batch.add(failing(first, failingStep(first).orElseThrow(), number));
       }
-      Iterator<Optional<Row>> answers = subject.confirm(batch, end - subject.nowMillis()).iterator();
+      Iterator<Optional<Row>> answers =
+          subject.confirm(batch, end - subject.nowMillis()).iterator();
       open.removeIf(
           i -> {
-            Optional<Row> row = answers.next().filter(it -> it.tolerated().isEmpty() && !it.has(Row.Trait.KEEPS_STATE));
+            Optional<Row> row =
+                answers
+                    .next()
+                    .filter(it -> it.tolerated().isEmpty() && !it.has(Row.Trait.KEEPS_STATE));
             row.ifPresent(turns.get(i)::add);
             complete.set(i, row.filter(it -> !it.has(Row.Trait.FAILS_ALLOCATION)).isPresent());
             return row.isEmpty() || complete.get(i);
           });
     }
     for (int i = 0; i < groups.size(); i++) {
-      List<Body> bodies = complete.get(i) ? Body.group(turns.get(i), subject.signatures()) : List.of();
-      all.addAll(bodies.size() == 1 ? List.of(loop(bodies.getFirst(), groups.get(i))) : groups.get(i));
+      List<Body> bodies =
+          complete.get(i) ? Body.group(turns.get(i), subject.signatures()) : List.of();
+      all.addAll(
+          bodies.size() == 1 ? List.of(loop(bodies.getFirst(), groups.get(i))) : groups.get(i));
     }
     return all;
   }
@@ -79,7 +90,8 @@ record AllocationLoops(Subject subject) {
     Probe probe = sample.probe();
     Set<Row.Trait> traits = EnumSet.noneOf(Row.Trait.class);
     body.rows().forEach(it -> traits.addAll(it.traits()));
-    Goals goals = new Goals(body.rows().stream().flatMapToInt(it -> it.probe().goals().stream()).distinct());
+    Goals goals =
+        new Goals(body.rows().stream().flatMapToInt(it -> it.probe().goals().stream()).distinct());
     return new Row(
         sample.steps(),
         new Probe(goals, 1, true, probe.oddities(), probe.textSize(), probe.textHash()),

@@ -59,8 +59,15 @@ public final class Body {
             .thenComparingInt(it -> it.shows.size());
     Map<String, List<Body>> byStart = new LinkedHashMap<>();
     for (Body each :
-        alike.values().stream().map(it -> new Body(it, signatures)).sorted(byFullness.reversed()).toList()) {
-      String start = String.join(";", each.shapes.subList(0, Math.min(each.shapes.size(), each.sample().fixtureSize() + 1)));
+        alike.values().stream()
+            .map(it -> new Body(it, signatures))
+            .sorted(byFullness.reversed())
+            .toList()) {
+      String start =
+          String.join(
+              ";",
+              each.shapes.subList(
+                  0, Math.min(each.shapes.size(), each.sample().fixtureSize() + 1)));
       List<Body> hosts = byStart.computeIfAbsent(start, _ -> new ArrayList<>());
       hosts.stream()
           .filter(it -> it.canRun(each, signatures))
@@ -77,7 +84,8 @@ public final class Body {
   /** A step without its id, and without the values that a row may give it. */
   static String shape(Step step, List<Signature> signatures) {
     StringBuilder shape = new StringBuilder();
-    shape.append(List.of(step.operation(), step.times(), step.quiet(), step.muted(), step.watched()));
+    shape.append(
+        List.of(step.operation(), step.times(), step.quiet(), step.muted(), step.watched()));
     for (int i = 0; i < step.arguments().size(); i++) {
       Signature.Parameter parameter = signatures.get(step.operation()).parameters().get(i);
       Argument each = step.arguments().get(i);
@@ -119,14 +127,22 @@ public final class Body {
     int end = row.calls().size();
     return end == sample().calls().size()
         ? Optional.empty()
-        : sample().steps().get(end).sources().filter(row::isAbsent).findFirst().map(it -> new Guard(end, it));
+        : sample()
+            .steps()
+            .get(end)
+            .sources()
+            .filter(row::isAbsent)
+            .findFirst()
+            .map(it -> new Guard(end, it));
   }
 
   private void take(Body other) {
     int end = other.sample().calls().size();
     guardFor(other.sample()).ifPresent(it -> guard = it);
     rows.addAll(other.rows);
-    other.shows.stream().filter(it -> it.kind().isAlwaysSafe() && it.after() < end).forEach(shows::add);
+    other.shows.stream()
+        .filter(it -> it.kind().isAlwaysSafe() && it.after() < end)
+        .forEach(shows::add);
   }
 
   private boolean canRun(Body other, List<Signature> signatures) {
@@ -137,23 +153,37 @@ public final class Body {
       return false;
     }
     boolean leavesByException =
-        end > 0 && row.throwsAt(end - 1) && sample().steps().size() == all
-            && signatures.get(row.steps().get(end - 1).operation()).resultType() != Signature.NO_TYPE;
+        end > 0
+            && row.throwsAt(end - 1)
+            && sample().steps().size() == all
+            && signatures.get(row.steps().get(end - 1).operation()).resultType()
+                != Signature.NO_TYPE;
     boolean canStop =
         end == all
             || leavesByException
             || guardFor(row).filter(it -> guard == null || guard.equals(it)).isPresent();
     boolean goesOnAfterLoss =
         IntStream.range(0, end)
-            .filter(i -> row.throwsAt(i) && !sample().throwsAt(i) && !(i == end - 1 && leavesByException))
-            .anyMatch(i -> signatures.get(row.steps().get(i).operation()).resultType() != Signature.NO_TYPE);
+            .filter(
+                i ->
+                    row.throwsAt(i)
+                        && !sample().throwsAt(i)
+                        && !(i == end - 1 && leavesByException))
+            .anyMatch(
+                i ->
+                    signatures.get(row.steps().get(i).operation()).resultType()
+                        != Signature.NO_TYPE);
     return canStop && !goesOnAfterLoss && hasReleasesOf(row, signatures) && hasShowsOf(row);
   }
 
   private boolean hasReleasesOf(Row row, List<Signature> signatures) {
     int end = row.calls().size();
     Function<Stream<Step>, List<String>> needed =
-        steps -> steps.filter(it -> !row.isAbsent(it.released())).map(it -> shape(it, signatures)).toList();
+        steps ->
+            steps
+                .filter(it -> !row.isAbsent(it.released()))
+                .map(it -> shape(it, signatures))
+                .toList();
     // The objects of the skipped calls must be released first, while the guard still holds.
     Stream<Step> own =
         Steps.releases(sample().steps()).stream().dropWhile(it -> it.released().step() >= end);
@@ -166,12 +196,20 @@ public final class Body {
     Set<Show> theirs =
         row.shows().stream()
             .filter(it -> !it.kind().isAlwaysSafe() && !isLack(it))
-            .map(it -> it.after() < end ? it : new Show(all, it.place(), it.kind(), it.number(), it.detail()))
+            .map(
+                it ->
+                    it.after() < end
+                        ? it
+                        : new Show(all, it.place(), it.kind(), it.number(), it.detail()))
             .collect(Collectors.toSet());
     return shows.containsAll(theirs)
         && shows.stream()
             .filter(it -> !it.kind().isAlwaysSafe() && !isLack(it))
             .filter(it -> it.after() < end || (it.after() == all && it.place().step() < end))
-            .allMatch(it -> theirs.contains(it) || row.isAbsent(it.place()) || row.throwsAt(it.place().step()));
+            .allMatch(
+                it ->
+                    theirs.contains(it)
+                        || row.isAbsent(it.place())
+                        || row.throwsAt(it.place().step()));
   }
 }

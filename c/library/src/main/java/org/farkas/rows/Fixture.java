@@ -32,12 +32,17 @@ public record Fixture(List<Step> steps, List<Step> releases, boolean isShown) {
     boolean fits =
         size > 0
             && own.stream().noneMatch(Step::quiet)
-            && held.stream().allMatch(it -> it.step() >= size || row.steps().get(it.step()).watches(it.part()))
+            && held.stream()
+                .allMatch(it -> it.step() >= size || row.steps().get(it.step()).watches(it.part()))
             && first.stream().noneMatch(it -> held.contains(it.released()))
             && last.stream().flatMap(Step::sources).allMatch(it -> it.step() < size);
     boolean isShown =
         row.shows().stream()
-            .anyMatch(it -> it.after() == row.calls().size() && it.place().step() < size && it.kind() == Show.Kind.VALUE);
+            .anyMatch(
+                it ->
+                    it.after() == row.calls().size()
+                        && it.place().step() < size
+                        && it.kind() == Show.Kind.VALUE);
     return Optional.of(
             new Fixture(
                 row.steps().subList(0, size),

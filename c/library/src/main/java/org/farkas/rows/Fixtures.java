@@ -60,7 +60,8 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
   List<Row> find(List<List<Step>> found, List<Row> near, long millis) {
     List<Integer> types =
         templates.all().stream()
-            .flatMap(steps -> steps.getLast().sources().limit(1).map(it -> templates.typeOf(steps, it)))
+            .flatMap(
+                steps -> steps.getLast().sources().limit(1).map(it -> templates.typeOf(steps, it)))
             .filter(it -> it != Signature.NO_TYPE)
             .collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting()))
             .entrySet()
@@ -73,7 +74,12 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
     for (int type : types) {
       long each = millis / types.size() / 2;
       List<Draft> starts = flawless(starts(type, found), each);
-      Optional<Draft> filled = parsed(type, near).or(() -> filled(starts, each));
+      Optional<Draft> parsed = parsed(type, near);
+      Optional<Draft> filled =
+          parsed
+              .filter(it -> it.object.step() == it.steps.size() - 1)
+              .or(() -> filled(starts, each))
+              .or(() -> parsed);
       filled.ifPresent(it -> all.add(it.quiet()));
       starts.stream()
           .min(Comparator.comparingInt(it -> costs.of(it.steps)))
@@ -107,7 +113,8 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
     for (List<Step> steps : found) {
       List<Step> calls = Steps.calls(steps);
       Optional<Place> object =
-          firstOf(type, calls).filter(it -> calls.stream().flatMap(Step::sources).anyMatch(it::equals));
+          firstOf(type, calls)
+              .filter(it -> calls.stream().flatMap(Step::sources).anyMatch(it::equals));
       if (object.isEmpty() || isArgument(calls.get(object.get().step()))) {
         continue;
       }
@@ -158,7 +165,8 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
   private Optional<Draft> parsed(int type, List<Row> near) {
     List<Row> rows =
         near.stream()
-            .filter(it -> it.probe().isFlawless() && it.fixtureSize() == 0 && it.calls().size() <= 3)
+            .filter(
+                it -> it.probe().isFlawless() && it.fixtureSize() == 0 && it.calls().size() <= 3)
             .filter(it -> costs.distance(it) <= MAX_DISTANCE / 3 && costs.width(it) <= MAX_DATA)
             .filter(it -> takesData(it.calls().getLast()))
             .filter(
@@ -219,7 +227,9 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
         return List.of();
       }
       all.add(
-          new Draft(templates.withOrdinaryValues(after.get(), before.size(), round, scale), start.object));
+          new Draft(
+              templates.withOrdinaryValues(after.get(), before.size(), round, scale),
+              start.object));
     }
     return all;
   }
@@ -231,10 +241,12 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
       List<Step> steps = fixture.steps();
       List<Place> objects = usableObjects(templates, steps);
       for (List<Step> donor : templates.all()) {
-        for (List<Step> each : templates.transplant(steps, objects, donor, donor.size() - 1).stream().toList()) {
+        for (List<Step> each :
+            templates.transplant(steps, objects, donor, donor.size() - 1).stream().toList()) {
           all.add(each);
           IntStream.of(0, ELEMENTS)
-              .forEach(it -> all.add(templates.withOrdinaryValues(each, fixture.calls().size(), it, 1)));
+              .forEach(
+                  it -> all.add(templates.withOrdinaryValues(each, fixture.calls().size(), it, 1)));
         }
       }
     }

@@ -87,7 +87,10 @@ final class RowChoice {
   /** The rows that add a wanted goal or a kill to those before them, and the samples they need. */
   static List<Pick> of(List<Row> rows, Predicate<Row> isSample, Subject subject, RowCosts costs) {
     RowChoice choice = new RowChoice(subject, costs);
-    choice.offer(rows.stream().sorted(Comparator.comparingInt(it -> isSample.test(it) ? 0 : costs.of(it))).toList());
+    choice.offer(
+        rows.stream()
+            .sorted(Comparator.comparingInt(it -> isSample.test(it) ? 0 : costs.of(it)))
+            .toList());
     while (!choice.queue.isEmpty()) {
       Offer best = choice.queue.remove();
       double worth = choice.worthOf(best.candidate);
@@ -110,7 +113,9 @@ final class RowChoice {
         Optional<Fixture> fixture = Fixture.of(row);
         int shared = fixture.map(it -> it.steps().size() + it.releases().size()).orElse(0);
         int own = row.steps().size() - shared;
-        boolean isInline = own <= (fixture.isPresent() ? INLINE_STEPS : 1) && body.sample().steps().size() - shared <= INLINE_STEPS;
+        boolean isInline =
+            own <= (fixture.isPresent() ? INLINE_STEPS : 1)
+                && body.sample().steps().size() - shared <= INLINE_STEPS;
         if (fixture.isPresent()) {
           Shared macro = fixtures.computeIfAbsent(fixture.get(), _ -> new Shared());
           macro.lines = shared + FRAME_LINES + 2;
@@ -118,14 +123,19 @@ final class RowChoice {
           each.needs.add(macro);
         }
         if (!isInline) {
-          function.lines = body.sample().steps().size() - shared + body.shows().size() / 2 + FRAME_LINES;
+          function.lines =
+              body.sample().steps().size() - shared + body.shows().size() / 2 + FRAME_LINES;
           each.needs.add(function);
         }
         function.sample = function.sample == null ? each : function.sample;
         long width =
-            FRAME_WIDTH + costs.width(row) + Math.min(row.probe().textSize(), RowCosts.MAX_TEXT)
+            FRAME_WIDTH
+                + costs.width(row)
+                + Math.min(row.probe().textSize(), RowCosts.MAX_TEXT)
                 + (isInline ? callWidth(row) : 0);
-        each.effort = (Math.ceilDiv(width, LINE_WIDTH) + (double) width / LINE_WIDTH) / 2 + costs.distance(row) / DISTANCE_PER_LINE;
+        each.effort =
+            (Math.ceilDiv(width, LINE_WIDTH) + (double) width / LINE_WIDTH) / 2
+                + costs.distance(row) / DISTANCE_PER_LINE;
         each.needs.forEach(it -> it.users.add(each));
         all.add(each);
       }

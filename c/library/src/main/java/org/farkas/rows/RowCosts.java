@@ -92,7 +92,8 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
       Argument argument = step.arguments().get(i);
       if (argument.mode() != Argument.Mode.NULL_VALUE) {
         distance += distance(signature.parameters().get(i), argument);
-      } else if (signature.use() == Signature.Use.CALL && signature.parameters().get(i).nullable()) {
+      } else if (signature.use() == Signature.Use.CALL
+          && signature.parameters().get(i).nullable()) {
         distance += i == 0 ? NULL_OBJECT : NULL;
       }
     }
@@ -103,7 +104,8 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
     if (argument.hasSample()) {
       return SAMPLE_FILE + EDIT * argument.edits().size();
     } else if (parameter.isData(argument)) {
-      return vocabulary.distance(argument.data()) + (parameter.isStream() || argument.mode() == Argument.Mode.IN_FILE ? FILE : 0)
+      return vocabulary.distance(argument.data())
+          + (parameter.isStream() || argument.mode() == Argument.Mode.IN_FILE ? FILE : 0)
           + (argument.value() > 0 && parameter.variable() ? PADDED_INPUT : 0);
     } else if (parameter.isNumber(argument)) {
       return parameter.domain() == Signature.Domain.FLAGS
@@ -120,7 +122,13 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
               + Elements.of(parameter, argument).stream()
                   .mapToInt(it -> distance(Double.longBitsToDouble(it)))
                   .sum();
-      case DATA -> argument.isMade() || argument.value() == USUAL_BUFFER || !parameter.variable() || parameter.isStream() ? 0 : large + OTHER_BUFFER;
+      case DATA ->
+          argument.isMade()
+                  || argument.value() == USUAL_BUFFER
+                  || !parameter.variable()
+                  || parameter.isStream()
+              ? 0
+              : large + OTHER_BUFFER;
       case NUMBER, ITEM, OBJECT, DERIVED, OTHER -> 0;
     };
   }

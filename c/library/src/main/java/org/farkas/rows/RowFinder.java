@@ -71,7 +71,13 @@ public final class RowFinder {
   /** The found lists come with the cheapest first. */
   public Result find(List<Found> found, long millis, long mutantMillis) {
     long start = subject.nowMillis();
-    List<List<Step>> lists = found.stream().map(Found::steps).toList();
+    Outputs outputs =
+        Outputs.of(
+            subject,
+            found.stream().map(Found::steps).toList(),
+            Math.max(LEAST_MILLIS / 3, millis / 10));
+    pool.normalise(outputs::cleared);
+    List<List<Step>> lists = found.stream().map(Found::steps).map(outputs::cleared).toList();
     Templates templates = new Templates(subject.signatures(), lists);
     Variations variations = new Variations(costs, templates, random);
     offerStarts(templates, lists, Math.max(LEAST_MILLIS, millis / 3));
@@ -130,19 +136,24 @@ public final class RowFinder {
     }
   }
 
-  /** Adds the lists that have goals without a good row. Their data also goes to the best readers. */
+  /**
+   * Adds the lists that have goals without a good row. Their data also goes to the best readers.
+   */
   private void addFound(List<Found> found, long millis) {
     BitSet taken = new BitSet();
     List<List<Step>> needed = new ArrayList<>();
     for (Found each : found) {
       int cost = Math.max(GOOD_COST, costs.of(each.steps));
       int known = taken.cardinality();
-      each.goals.stream().filter(it -> subject.isWanted(it) && pool.costOf(it) > cost).forEach(taken::set);
+      each.goals.stream()
+          .filter(it -> subject.isWanted(it) && pool.costOf(it) > cost)
+          .forEach(taken::set);
       if (taken.cardinality() > known) {
         needed.add(each.steps);
       }
     }
     subject.confirm(needed, millis).stream().flatMap(Optional::stream).forEach(pool::add);
+    pool.offer(needed, millis / 4);
     List<String> texts =
         needed.stream()
             .flatMap(List::stream)
@@ -151,12 +162,16 @@ public final class RowFinder {
             .filter(it -> !it.isEmpty())
             .distinct()
             .toList();
-    pool.offer(readers.stream().flatMap(it -> texts.stream().map(it::with)).toList(), LEAST_MILLIS / 3);
+    pool.offer(
+        readers.stream().flatMap(it -> texts.stream().map(it::with)).toList(), LEAST_MILLIS / 3);
   }
 
   /** Shrinks each row while it keeps its own goals. Returns how many it had no time for. */
   private int shrink(long end) {
-    List<Row> rows = pool.rows().stream().filter(it -> !pool.goalsOf(it).isEmpty() && !pool.isPinned(it)).toList();
+    List<Row> rows =
+        pool.rows().stream()
+            .filter(it -> !pool.goalsOf(it).isEmpty() && !pool.isPinned(it))
+            .toList();
     List<BitSet> purposes = rows.stream().map(pool::goalsOf).toList();
     List<List<Step>> shrunk =
         new Shrinker(costs, false)
@@ -164,23 +179,44 @@ public final class RowFinder {
                 rows.stream().map(Row::steps).toList(),
                 attempts -> {
                   Iterator<Optional<Probe>> probes =
-                      subject.probe(attempts.stream().map(Shrinker.Attempt::steps).toList(), end - subject.nowMillis()).iterator();
-                  return attempts.stream().map(it -> serves(probes.next(), rows.get(it.index()), purposes.get(it.index()))).toList();
+                      subject
+                          .probe(
+                              attempts.stream().map(Shrinker.Attempt::steps).toList(),
+                              end - subject.nowMillis())
+                          .iterator();
+                  return attempts.stream()
+                      .map(
+                          it ->
+                              serves(probes.next(), rows.get(it.index()), purposes.get(it.index())))
+                      .toList();
                 },
                 () -> subject.nowMillis() < end);
     boolean isLate = subject.nowMillis() >= end;
     Map<Boolean, List<Integer>> changed =
-        IntStream.range(0, rows.size()).boxed().collect(Collectors.partitioningBy(i -> !shrunk.get(i).equals(rows.get(i).steps())));
-    subject.confirm(changed.getOrDefault(true, List.of()).stream().map(shrunk::get).toList(), LEAST_MILLIS).stream()
+        IntStream.range(0, rows.size())
+            .boxed()
+            .collect(Collectors.partitioningBy(i -> !shrunk.get(i).equals(rows.get(i).steps())));
+    subject
+        .confirm(
+            changed.getOrDefault(true, List.of()).stream().map(shrunk::get).toList(), LEAST_MILLIS)
+        .stream()
         .flatMap(Optional::stream)
         .forEach(pool::add);
-    return isLate ? (int) changed.getOrDefault(false, List.of()).stream().filter(i -> !isReadable(rows.get(i))).count() : 0;
+    return isLate
+        ? (int)
+            changed.getOrDefault(false, List.of()).stream()
+                .filter(i -> !isReadable(rows.get(i)))
+                .count()
+        : 0;
   }
 
   private static boolean serves(Optional<Probe> probe, Row whole, BitSet purpose) {
     return probe
         .filter(it -> it.goals().containsAll(purpose) && it.textSize() > 0)
-        .filter(it -> it.failures() + it.oddities() <= whole.probe().failures() + whole.probe().oddities())
+        .filter(
+            it ->
+                it.failures() + it.oddities()
+                    <= whole.probe().failures() + whole.probe().oddities())
         .isPresent();
   }
 
@@ -198,7 +234,10 @@ public final class RowFinder {
   private List<Row> withKills(long millis) {
     long end = subject.nowMillis() + millis;
     List<Row> rows = pool.rows();
-    List<Row> first = rowsOf(RowChoice.of(rows.stream().filter(this::isReadable).toList(), pool::isPinned, subject, costs));
+    List<Row> first =
+        rowsOf(
+            RowChoice.of(
+                rows.stream().filter(this::isReadable).toList(), pool::isPinned, subject, costs));
     Set<Row> isFirst = identitySet(first);
     Map<Boolean, List<Row>> rest =
         rows.stream()
@@ -216,7 +255,9 @@ public final class RowFinder {
   private List<Row> challenged(List<Row> rows, long millis) {
     Iterator<Optional<Row>> killers =
         subject.kill(rows.stream().map(Row::steps).toList(), millis).iterator();
-    return rows.stream().map(row -> killers.next().map(it -> row.withKills(it.kills())).orElse(row)).toList();
+    return rows.stream()
+        .map(row -> killers.next().map(it -> row.withKills(it.kills())).orElse(row))
+        .toList();
   }
 
   private static List<Row> rowsOf(List<RowChoice.Pick> picks) {
@@ -231,18 +272,21 @@ public final class RowFinder {
 
   private Result choose(List<Row> rows, int unpolished, long millis) {
     List<RowChoice.Pick> picks =
-        RowChoice.of(rows.stream().filter(this::isReadable).toList(), pool::isPinned, subject, costs);
+        RowChoice.of(
+            rows.stream().filter(this::isReadable).toList(), pool::isPinned, subject, costs);
     List<Row> chosen = new ArrayList<>(rowsOf(picks));
     Set<Row> isChosen = identitySet(chosen);
     BitSet reached = new BitSet();
     chosen.forEach(it -> it.probe().goals().stream().forEach(reached::set));
     // A costly row often has the goals of cheaper ones too.
-    for (Row each : rows.stream().sorted(Comparator.<Row>comparingInt(costs::of).reversed()).toList()) {
+    for (Row each :
+        rows.stream().sorted(Comparator.<Row>comparingInt(costs::of).reversed()).toList()) {
       int cost = costs.of(each);
       boolean isNeeded =
           !each.kills().isEmpty()
               || each.probe().goals().stream()
-                  .anyMatch(it -> subject.isWanted(it) && !reached.get(it) && pool.costOf(it) >= cost);
+                  .anyMatch(
+                      it -> subject.isWanted(it) && !reached.get(it) && pool.costOf(it) >= cost);
       if (isNeeded && isChosen.add(each)) {
         chosen.add(each);
         each.probe().goals().stream()

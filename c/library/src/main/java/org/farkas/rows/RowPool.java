@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,6 +40,8 @@ final class RowPool {
   /** By the hash of its operations, its path and its text, the cheapest list of steps. */
   private final Map<Long, Variant> variants = new LinkedHashMap<>();
 
+  private UnaryOperator<List<Step>> normalisation = it -> it;
+
   private record Variant(List<Step> steps, int cost) {}
 
   RowPool(Subject subject, RowCosts costs) {
@@ -48,10 +51,16 @@ final class RowPool {
     Arrays.fill(leastCosts, Integer.MAX_VALUE);
   }
 
+  /** Sets what becomes of each list that is offered. */
+  void normalise(UnaryOperator<List<Step>> change) {
+    normalisation = change;
+  }
+
   /** Runs the lists that are new, and keeps the best. Returns how many wanted goals have gained. */
   int offer(List<List<Step>> candidates, long millis) {
     List<List<Step>> fresh =
         candidates.stream()
+            .map(normalisation)
             .filter(it -> !Steps.calls(it).isEmpty() && tried.add(hashOf(it)))
             .toList();
     List<Optional<Probe>> probes = subject.probe(fresh, millis);
@@ -72,7 +81,10 @@ final class RowPool {
       }
     }
     List<List<Step>> best = winners.values().stream().sorted().distinct().map(fresh::get).toList();
-    return subject.confirm(best, millis).stream().flatMap(Optional::stream).mapToInt(this::add).sum();
+    return subject.confirm(best, millis).stream()
+        .flatMap(Optional::stream)
+        .mapToInt(this::add)
+        .sum();
   }
 
   /** The hash codes of enumerations differ between runs, and those of texts do not. */
@@ -84,7 +96,12 @@ final class RowPool {
         hash =
             1_000_003 * hash
                 + Objects.hash(
-                    each.mode().name(), each.source(), each.value(), each.bytes(), each.sample(), each.edits());
+                    each.mode().name(),
+                    each.source(),
+                    each.value(),
+                    each.bytes(),
+                    each.sample(),
+                    each.edits());
       }
     }
     return hash;
@@ -129,7 +146,9 @@ final class RowPool {
   /** The wanted goals of which a row is the cheapest. */
   BitSet goalsOf(Row row) {
     BitSet own = new BitSet();
-    row.probe().goals().stream().filter(it -> subject.isWanted(it) && row.equals(cheapest.get(it))).forEach(own::set);
+    row.probe().goals().stream()
+        .filter(it -> subject.isWanted(it) && row.equals(cheapest.get(it)))
+        .forEach(own::set);
     return own;
   }
 

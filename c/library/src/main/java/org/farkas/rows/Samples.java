@@ -40,17 +40,23 @@ record Samples(Subject subject, RowPool pool, Vocabulary vocabulary, SplittableR
     for (List<Step> steps : templates.all()) {
       Step last = steps.getLast();
       for (int i = 0; i < last.arguments().size(); i++) {
-        Signature.Parameter parameter = subject.signatures().get(last.operation()).parameters().get(i);
+        Signature.Parameter parameter =
+            subject.signatures().get(last.operation()).parameters().get(i);
         Argument given = last.arguments().get(i);
         if (parameter.isData(given)) {
-          all.putIfAbsent(List.of(last.operation(), i, given.mode()), new Reader(templates.withOrdinaryValues(steps, 0, 0, 0), i));
+          all.putIfAbsent(
+              List.of(last.operation(), i, given.mode()),
+              new Reader(templates.withOrdinaryValues(steps, 0, 0, 0), i));
         }
       }
     }
     return List.copyOf(all.values());
   }
 
-  /** Offers the pool the samples, and more of them for the parameters that react to more. Returns the best of these. */
+  /**
+   * Offers the pool the samples, and more of them for the parameters that react to more. Returns
+   * the best of these.
+   */
   List<Reader> offer(Templates templates, long millis) {
     List<String> samples = vocabulary.samples;
     List<Reader> readers = samples.isEmpty() ? List.of() : readers(templates);
@@ -74,7 +80,10 @@ record Samples(Subject subject, RowPool pool, Vocabulary vocabulary, SplittableR
     List<List<Step>> all = new ArrayList<>();
     for (int i = 0; i < readers.size(); i++) {
       double share = MOST_RUNS * reach[i] / sum / samples.size();
-      samples.stream().filter(_ -> random.nextDouble() < share).map(readers.get(i)::with).forEach(all::add);
+      samples.stream()
+          .filter(_ -> random.nextDouble() < share)
+          .map(readers.get(i)::with)
+          .forEach(all::add);
     }
     Collections.shuffle(all, random);
     all.addAll(0, first);
@@ -93,11 +102,23 @@ record Samples(Subject subject, RowPool pool, Vocabulary vocabulary, SplittableR
 
   /** The cheapest rows hide many mistakes, so each reader also keeps one whole sample. */
   private void pinRichest(Reader reader, long millis) {
-    List<String> texts = vocabulary.samples.stream().filter(it -> it.length() < SHOWN_SAMPLE / 2).toList().reversed();
+    List<String> texts =
+        vocabulary.samples.stream()
+            .filter(it -> it.length() < SHOWN_SAMPLE / 2)
+            .toList()
+            .reversed();
     List<List<Step>> batch = texts.stream().limit(MOST_RUNS / 20).map(reader::with).toList();
     List<Optional<Probe>> probes = subject.probe(batch, millis);
     IntStream.range(0, batch.size())
-        .filter(i -> probes.get(i).filter(it -> it.isFlawless() && it.textSize() + texts.get(i).length() <= SHOWN_SAMPLE).isPresent())
+        .filter(
+            i ->
+                probes
+                    .get(i)
+                    .filter(
+                        it ->
+                            it.isFlawless()
+                                && it.textSize() + texts.get(i).length() <= SHOWN_SAMPLE)
+                    .isPresent())
         .boxed()
         .max(Comparator.comparingInt(i -> probes.get(i).orElseThrow().goals().size()))
         .flatMap(i -> subject.confirm(List.of(batch.get(i)), millis).getFirst())

@@ -65,7 +65,9 @@ public final class Shrinker {
     }
 
     private boolean isSimpler(List<Step> form, int cost) {
-      return costs.of(form) < cost || repetitions(form) < repetitions(steps) || simplifications.least();
+      return costs.of(form) < cost
+          || repetitions(form) < repetitions(steps)
+          || simplifications.least();
     }
 
     void adopt(int position, List<Step> form) {
@@ -93,7 +95,8 @@ public final class Shrinker {
    */
   public List<List<Step>> shrink(
       List<List<Step>> all, Function<List<Attempt>, List<Boolean>> judge, BooleanSupplier hasTime) {
-    List<Item> items = IntStream.range(0, all.size()).mapToObj(i -> new Item(i, all.get(i))).toList();
+    List<Item> items =
+        IntStream.range(0, all.size()).mapToObj(i -> new Item(i, all.get(i))).toList();
     List<Item> open = new ArrayList<>(items);
     while (!open.isEmpty() && hasTime.getAsBoolean()) {
       int count = Math.clamp(BATCH / open.size(), LEAST_TRIES, MOST_TRIES);

@@ -57,6 +57,7 @@ public record Signature(
    * @param type that of its object, or {@link #NO_TYPE}
    * @param bits the width of a number, or of an element
    * @param variable whether rows of one body may give it different values
+   * @param isCell whether it points to one number
    */
   public record Parameter(
       Kind kind,
@@ -67,7 +68,9 @@ public record Signature(
       List<Long> choices,
       boolean constant,
       boolean nullable,
-      boolean variable, boolean isStream) {
+      boolean variable,
+      boolean isStream,
+      boolean isCell) {
     /** Whether a number is among its values. */
     boolean allows(long number) {
       int unused = Long.SIZE - bits;

@@ -17,7 +17,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record Simplifications(RowCosts costs, boolean least) {
-  private static final long[] USUAL_NUMBERS = {1, 0, 2, 8, 16, 64, 100, 256, 1000, 4096, -1, 100_000};
+  private static final long[] USUAL_NUMBERS = {
+    1, 0, 2, 8, 16, 64, 100, 256, 1000, 4096, -1, 100_000
+  };
   private static final double[] USUAL_REALS = {1, 0, -1, 0.5, 100, 1000};
   private static final long[] USUAL_CAPACITIES = {0, RowCosts.USUAL_BUFFER, 16, 64, 1024};
 
@@ -85,7 +87,8 @@ record Simplifications(RowCosts costs, boolean least) {
           .forEach(it -> all.add(() -> given.withValue(it)));
     } else if (parameter.kind() == Signature.Kind.REAL && !given.isMade()) {
       double real = Double.longBitsToDouble(given.value());
-      DoubleStream.concat(DoubleStream.of(position + 2.5, Math.rint(real)), DoubleStream.of(USUAL_REALS))
+      DoubleStream.concat(
+              DoubleStream.of(position + 2.5, Math.rint(real)), DoubleStream.of(USUAL_REALS))
           .filter(it -> costs.distance(it) < costs.distance(real))
           .forEach(it -> all.add(() -> given.withValue(Double.doubleToLongBits(it))));
     } else if (given.hasSample()) {
@@ -99,7 +102,12 @@ record Simplifications(RowCosts costs, boolean least) {
       addElements(parameter, given, all);
     }
     if (parameter.kind() == Signature.Kind.DATA && given.mode() == Argument.Mode.VALUE) {
-      LongStream.of(USUAL_CAPACITIES).filter(it -> it == RowCosts.USUAL_BUFFER ? !least && given.value() > 0 : it < given.value() && (it > 0 || parameter.isData(given)))
+      LongStream.of(USUAL_CAPACITIES)
+          .filter(
+              it ->
+                  it == RowCosts.USUAL_BUFFER
+                      ? !least && given.value() > 0
+                      : it < given.value() && (it > 0 || parameter.isData(given)))
           .forEach(it -> all.add(() -> given.withValue(it)));
     }
     return all;
@@ -112,7 +120,9 @@ record Simplifications(RowCosts costs, boolean least) {
         switch (parameter.domain()) {
           case CLOSED -> LongStream.empty();
           case FLAGS ->
-              LongStream.range(0, Long.SIZE).map(it -> value & ~(1L << it)).filter(it -> it != value);
+              LongStream.range(0, Long.SIZE)
+                  .map(it -> value & ~(1L << it))
+                  .filter(it -> it != value);
           case OPEN ->
               LongStream.concat(LongStream.of(position + 3L), LongStream.of(USUAL_NUMBERS))
                   .filter(it -> costs.distance(it) < costs.distance(value))

@@ -31,7 +31,8 @@ public final class Steps {
     List<Step> all = new ArrayList<>();
     for (Step each : steps) {
       if (each.sources().allMatch(it -> indexes.containsKey(it.step()))) {
-        all.add(each.moved(all.size(), it -> new Place(indexes.getOrDefault(it.step(), 0), it.part())));
+        all.add(
+            each.moved(all.size(), it -> new Place(indexes.getOrDefault(it.step(), 0), it.part())));
         indexes.put(each.id(), all.size() - 1);
       }
     }

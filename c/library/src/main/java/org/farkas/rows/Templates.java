@@ -32,7 +32,8 @@ final class Templates {
         if (signature.use() == Signature.Use.FAILED_ALLOCATION) {
           break;
         }
-        List<List<Step>> known = byOperation.computeIfAbsent(each.operation(), _ -> new ArrayList<>());
+        List<List<Step>> known =
+            byOperation.computeIfAbsent(each.operation(), _ -> new ArrayList<>());
         List<Step> start = calls.subList(0, each.id() + 1);
         if (known.size() < PER_OPERATION && !hasNullObject(each) && forms.add(formOf(start))) {
           known.add(start);
@@ -115,7 +116,8 @@ final class Templates {
         if (parameter.isNumber(given) && parameter.domain() == Signature.Domain.OPEN) {
           long value = number * (given.mode() == Argument.Mode.ITEM ? 1 : scale);
           if (scale > 0 || given.mode() == Argument.Mode.ITEM) {
-            changed = changed.with(i, Argument.of(given.mode(), parameter.allows(value) ? value : 1));
+            changed =
+                changed.with(i, Argument.of(given.mode(), parameter.allows(value) ? value : 1));
             count++;
           }
         } else if (parameter.kind() == Signature.Kind.REAL && scale > 0 && !given.isMade()) {
@@ -124,11 +126,15 @@ final class Templates {
         } else if (parameter.isData(given) && parameter.kind() == Signature.Kind.ITEM) {
           changed = changed.with(i, Argument.of(Argument.Mode.ITEM, number));
           count++;
-        } else if (parameter.kind() == Signature.Kind.DATA && given.mode() == Argument.Mode.VALUE && !parameter.isData(given)) {
+        } else if (parameter.kind() == Signature.Kind.DATA
+            && given.mode() == Argument.Mode.VALUE
+            && !parameter.isData(given)) {
           changed = changed.with(i, given.withValue(RowCosts.USUAL_BUFFER));
         } else if (parameter.isData(given) && parameter.constant()) {
           List<String> words = Vocabulary.PLAIN_WORDS;
-          changed = changed.with(i, given.withData(words.get((round + 3 * count) % words.size())).withValue(0));
+          changed =
+              changed.with(
+                  i, given.withData(words.get((round + 3 * count) % words.size())).withValue(0));
         }
       }
       all.set(step.id(), changed);

@@ -106,12 +106,16 @@ record TextVariations(Vocabulary vocabulary, SplittableRandom random) {
 
   private String joined(String text, String other) {
     String separator = any(List.of(" ", "\n", ",", ""));
-    return text + (separator + (random.nextBoolean() ? text : other)).repeat(1 + random.nextInt(4) / 3 * 3);
+    return text
+        + (separator + (random.nextBoolean() ? text : other)).repeat(1 + random.nextInt(4) / 3 * 3);
   }
 
   private String withNumber(List<String> tokens) {
     List<Integer> places =
-        IntStream.range(0, tokens.size()).filter(i -> Vocabulary.isNumber(tokens.get(i))).boxed().toList();
+        IntStream.range(0, tokens.size())
+            .filter(i -> Vocabulary.isNumber(tokens.get(i)))
+            .boxed()
+            .toList();
     int at = places.isEmpty() ? random.nextInt(tokens.size()) : any(places);
     String old = tokens.get(at);
     long now = places.isEmpty() || old.length() > MAX_DIGITS ? 0 : Long.parseLong(old);
@@ -123,7 +127,8 @@ record TextVariations(Vocabulary vocabulary, SplittableRandom random) {
   private String withByte(String text) {
     int at = random.nextInt(text.length());
     boolean isBinary = !text.chars().allMatch(Vocabulary::isPrintable);
-    char changed = (char) (isBinary ? number(text.charAt(at)) & 0xff : random.nextInt(' ', '~' + 1));
+    char changed =
+        (char) (isBinary ? number(text.charAt(at)) & 0xff : random.nextInt(' ', '~' + 1));
     return text.substring(0, at) + changed + text.substring(at + 1);
   }
 }

@@ -88,7 +88,8 @@ final class Variations {
     if (choice == 5) {
       return Steps.without(steps, step.id());
     } else if (choice == 6) {
-      Map<Place, Place> same = step.sources().distinct().collect(Collectors.toMap(it -> it, it -> it));
+      Map<Place, Place> same =
+          step.sources().distinct().collect(Collectors.toMap(it -> it, it -> it));
       return Steps.appended(steps, List.of(step), same);
     }
     Step loop = step.repeated(REPETITIONS[random.nextInt(REPETITIONS.length)]);
@@ -130,7 +131,8 @@ final class Variations {
       return elements(parameter, given);
     } else if (parameter.kind() == Signature.Kind.REAL && given.mode() == Argument.Mode.VALUE) {
       double now = Double.longBitsToDouble(given.value());
-      double real = random.nextBoolean() ? REALS[random.nextInt(REALS.length)] : texts.number((long) now);
+      double real =
+          random.nextBoolean() ? REALS[random.nextInt(REALS.length)] : texts.number((long) now);
       return given.withValue(Double.doubleToLongBits(real));
     } else if (parameter.kind() == Signature.Kind.DATA && given.mode() == Argument.Mode.VALUE) {
       return given.withValue(

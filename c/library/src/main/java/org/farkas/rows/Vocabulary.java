@@ -47,7 +47,8 @@ public final class Vocabulary {
   private final Set<Long> knownNumbers;
   private final boolean hasSamples;
 
-  public Vocabulary(Collection<String> inputs, Collection<String> literals, Collection<Long> numbers) {
+  public Vocabulary(
+      Collection<String> inputs, Collection<String> literals, Collection<Long> numbers) {
     Stream<String> lines =
         inputs.stream()
             .flatMap(it -> Stream.of(it.split("\n", -1)))
@@ -150,7 +151,8 @@ public final class Vocabulary {
     }
     List<String> tokens = tokens(text);
     int distance = 0;
-    boolean isText = hasSamples && 2 * text.chars().filter(Vocabulary::isPrintable).count() >= text.length();
+    boolean isText =
+        hasSamples && 2 * text.chars().filter(Vocabulary::isPrintable).count() >= text.length();
     for (String each : tokens) {
       if (knownTokens.contains(each)) {
         continue;
@@ -159,9 +161,14 @@ public final class Vocabulary {
         distance +=
             each.length() > ORDINARY_DIGITS
                 ? NUMBER_WITH_MANY_DIGITS
-                : each.length() == 1 || isNearKnown(Long.parseLong(each)) ? NUMBER_OF_SOURCES : UNKNOWN_NUMBER;
+                : each.length() == 1 || isNearKnown(Long.parseLong(each))
+                    ? NUMBER_OF_SOURCES
+                    : UNKNOWN_NUMBER;
       } else {
-        distance += isWord(each) ? UNKNOWN_WORD + each.length() / 2 : isText && !isPrintable(each.charAt(0)) ? UNPRINTABLE_IN_TEXT : 1;
+        distance +=
+            isWord(each)
+                ? UNKNOWN_WORD + each.length() / 2
+                : isText && !isPrintable(each.charAt(0)) ? UNPRINTABLE_IN_TEXT : 1;
       }
     }
     for (String each : pairs(tokens)) {

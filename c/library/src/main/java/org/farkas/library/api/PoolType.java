@@ -15,7 +15,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record PoolType(
-    CType type, boolean isState, boolean hasGetter, List<CType.Field> fields, Optional<CppInterface.Type> cpp) {
+    CType type,
+    boolean isState,
+    boolean hasGetter,
+    List<CType.Field> fields,
+    Optional<CppInterface.Type> cpp) {
   PoolType(CType type, boolean isState, boolean hasGetter, List<CType.Field> fields) {
     this(type, isState, hasGetter, fields, Optional.empty());
   }

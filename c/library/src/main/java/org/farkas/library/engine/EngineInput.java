@@ -99,7 +99,9 @@ final class EngineInput {
   static EngineProtocol.Definitions of(LibraryApi api, Views views) {
     return new EngineProtocol.Definitions(
         EngineProtocol.Command.VIEWS,
-        views.all().stream().map(it -> new EngineProtocol.View(it.poolType(), parts(it.parts()))).toList(),
+        views.all().stream()
+            .map(it -> new EngineProtocol.View(it.poolType(), parts(it.parts())))
+            .toList(),
         IntStream.range(0, api.types().size()).mapToObj(views::ofType).toList(),
         IntStream.range(0, api.operations().size()).mapToObj(views::ofResult).toList());
   }
@@ -122,7 +124,15 @@ final class EngineInput {
       int labelSize = each.label().isEmpty() ? 0 : each.label().length() + 1;
       all.add(
           new EngineProtocol.Part(
-              each.kind(), labelSize, offset, each.count(), each.isKey(), each.operation(), value, each.inputs(), parts(each.parts())));
+              each.kind(),
+              labelSize,
+              offset,
+              each.count(),
+              each.isKey(),
+              each.operation(),
+              value,
+              each.inputs(),
+              parts(each.parts())));
     }
     return all;
   }
@@ -285,7 +295,16 @@ final class EngineInput {
               role == Role.ANY ? Mode.ITEM : mode,
               it.form().equals(LibraryCalls.COUNTED));
       case ScenarioValue.Scalar it when mode == Mode.ITEM || parameter.integer().isPresent() ->
-          new Argument(mode, counted, false, Place.NOWHERE, fitted(api.valueOf(it.text()), parameter), "", false, Argument.NO_SAMPLE, List.of());
+          new Argument(
+              mode,
+              counted,
+              false,
+              Place.NOWHERE,
+              fitted(api.valueOf(it.text()), parameter),
+              "",
+              false,
+              Argument.NO_SAMPLE,
+              List.of());
       case ScenarioValue.Scalar it
           when role == Role.REAL && it.text().matches("-?\\d+(\\.\\d+(E-?\\d+)?)?") ->
           plain(Mode.VALUE, Double.doubleToLongBits(Double.parseDouble(it.text())), "");
@@ -323,7 +342,16 @@ final class EngineInput {
   }
 
   private static Argument plain(Mode mode, long value, String data) {
-    return new Argument(mode, false, false, Place.NOWHERE, value, Argument.hexadecimal(data), false, Argument.NO_SAMPLE, List.of());
+    return new Argument(
+        mode,
+        false,
+        false,
+        Place.NOWHERE,
+        value,
+        Argument.hexadecimal(data),
+        false,
+        Argument.NO_SAMPLE,
+        List.of());
   }
 
   /** The project may no longer have the sample. */
@@ -343,10 +371,7 @@ final class EngineInput {
         samplePaths.indexOf(sample.get().path()),
         sample.get().edits().stream()
             .filter(_ -> samplePaths.contains(sample.get().path()))
-            .map(
-                it ->
-                    new Argument.Edit(
-                        it.at(), it.removed(), Argument.hexadecimal(it.added())))
+            .map(it -> new Argument.Edit(it.at(), it.removed(), Argument.hexadecimal(it.added())))
             .toList());
   }
 }

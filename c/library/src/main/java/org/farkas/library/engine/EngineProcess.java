@@ -49,7 +49,9 @@ final class EngineProcess implements AutoCloseable {
     }
 
     <T extends Record> T one(String kind, Class<T> type) {
-      return all(kind, type).findFirst().orElseThrow(() -> LibraryProgram.failure("its search gives no answer"));
+      return all(kind, type)
+          .findFirst()
+          .orElseThrow(() -> LibraryProgram.failure("its search gives no answer"));
     }
   }
 
@@ -87,7 +89,9 @@ final class EngineProcess implements AutoCloseable {
     try (var _ = Activity.SEARCH.start()) {
       send(command);
       String signal = null;
-      for (long waited = 0; signal == null && waited < millis + MARGIN_MILLIS; waited += POLL_MILLIS) {
+      for (long waited = 0;
+          signal == null && waited < millis + MARGIN_MILLIS;
+          waited += POLL_MILLIS) {
         Deadline.check();
         signal = signals.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
       }
@@ -95,7 +99,8 @@ final class EngineProcess implements AutoCloseable {
         if (FullDisk.isFull(output)) {
           throw FullDisk.failure(output.resolveSibling(""), FullDisk.SCRATCH_ADVICE);
         }
-        throw LibraryProgram.failure("its search cannot run: " + (signal == null ? "it takes too long" : cause()));
+        throw LibraryProgram.failure(
+            "its search cannot run: " + (signal == null ? "it takes too long" : cause()));
       }
       List<String> lines = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
       Files.writeString(output, "");
@@ -120,7 +125,9 @@ final class EngineProcess implements AutoCloseable {
 
   private String cause() throws InterruptedException, IOException {
     int exitCode = process.waitFor();
-    Files.readAllLines(output, StandardCharsets.ISO_8859_1).stream().filter(it -> !it.isEmpty() && !it.startsWith("{")).forEach(errors::add);
+    Files.readAllLines(output, StandardCharsets.ISO_8859_1).stream()
+        .filter(it -> !it.isEmpty() && !it.startsWith("{"))
+        .forEach(errors::add);
     return errors.isEmpty() ? "exit code " + exitCode : errors.getLast();
   }
 

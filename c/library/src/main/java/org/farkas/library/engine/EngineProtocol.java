@@ -141,8 +141,11 @@ final class EngineProtocol {
     STRENGTHEN
   }
 
-  /** Replaces all views. The lists give each type and each operation the index of its view, or -1. */
-  record Definitions(Command command, List<View> views, List<Integer> ofTypes, List<Integer> ofResults) {}
+  /**
+   * Replaces all views. The lists give each type and each operation the index of its view, or -1.
+   */
+  record Definitions(
+      Command command, List<View> views, List<Integer> ofTypes, List<Integer> ofResults) {}
 
   record View(int type, List<Part> parts) {}
 
@@ -160,9 +163,18 @@ final class EngineProtocol {
 
   /** A {@link Form}. The offset of the other member counts from the value's own. */
   record Value(
-      Form.Kind kind, long size, boolean signed, int view, boolean byValue, int release, long otherOffset, long otherSize) {}
+      Form.Kind kind,
+      long size,
+      boolean signed,
+      int view,
+      boolean byValue,
+      int release,
+      long otherOffset,
+      long otherSize) {}
 
-  /** Its answer has the messages "entry", "fault", "loss" and "learnt"; for versions, also "row". */
+  /**
+   * Its answer has the messages "entry", "fault", "loss" and "learnt"; for versions, also "row".
+   */
   record Search(Command command, Settings settings) {}
 
   /** Its answer has the messages "row" and "mutants". */
@@ -200,7 +212,14 @@ final class EngineProtocol {
    * @param notes two bytes for each other goal, with its distance from the last slot
    */
   record Probe(
-      int index, String slots, String notes, int failures, boolean endsInFailure, int oddities, long textSize, long textHash) {}
+      int index,
+      String slots,
+      String notes,
+      int failures,
+      boolean endsInFailure,
+      int oddities,
+      long textSize,
+      long textHash) {}
 
   /**
    * A {@link Show} with figures about its text.
@@ -208,7 +227,15 @@ final class EngineProtocol {
    * @param message that of an exception
    */
   record Observation(
-      int after, Place place, Show.Kind kind, int number, String detail, int size, int values, long hash, String message) {}
+      int after,
+      Place place,
+      Show.Kind kind,
+      int number,
+      String detail,
+      int size,
+      int values,
+      long hash,
+      String message) {}
 
   /** The message "row". */
   record Row(

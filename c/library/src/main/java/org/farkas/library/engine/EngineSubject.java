@@ -73,7 +73,8 @@ final class EngineSubject implements Subject, Inspector {
   }
 
   EngineProcess.Answer ask(Record command, long millis) {
-    EngineProcess.Answer answer = process.ask(command, millis * (request.limits().counted() ? SLOWEST : 1));
+    EngineProcess.Answer answer =
+        process.ask(command, millis * (request.limits().counted() ? SLOWEST : 1));
     EngineProtocol.End end = answer.one("end", EngineProtocol.End.class);
     countedMillis += end.millis() + end.started() / RUNS_PER_MILLI + MILLIS_PER_COMMAND;
     if (!end.statistics().isEmpty()) {
@@ -109,7 +110,9 @@ final class EngineSubject implements Subject, Inspector {
 
   @Override
   public long nowMillis() {
-    return request.limits().counted() ? countedMillis : (System.nanoTime() - startNanos) / 1_000_000;
+    return request.limits().counted()
+        ? countedMillis
+        : (System.nanoTime() - startNanos) / 1_000_000;
   }
 
   private EngineProcess.Answer run(Question question, List<EngineProtocol.Run> runs, long millis) {
@@ -123,7 +126,8 @@ final class EngineSubject implements Subject, Inspector {
     return batch.stream().map(it -> new EngineProtocol.Run(it, 0)).toList();
   }
 
-  private static <T> List<Optional<T>> inOrder(int count, Stream<T> answers, ToIntFunction<T> index) {
+  private static <T> List<Optional<T>> inOrder(
+      int count, Stream<T> answers, ToIntFunction<T> index) {
     List<Optional<T>> all = new ArrayList<>(Collections.nCopies(count, Optional.empty()));
     answers.forEach(it -> all.set(index.applyAsInt(it), Optional.of(it)));
     return all;
@@ -135,13 +139,18 @@ final class EngineSubject implements Subject, Inspector {
 
   /** Asks a question whose answers are rows. */
   List<Optional<Row>> rows(Question question, List<EngineProtocol.Run> runs, long millis) {
-    return rowsIn(run(question, runs, millis), runs.size()).stream().map(it -> it.map(this::row)).toList();
+    return rowsIn(run(question, runs, millis), runs.size()).stream()
+        .map(it -> it.map(this::row))
+        .toList();
   }
 
   @Override
   public List<Optional<Probe>> probe(List<List<Step>> batch, long millis) {
-    Stream<EngineProtocol.Probe> answers = run(Question.PROBE, plain(batch), millis).all("probe", EngineProtocol.Probe.class);
-    return inOrder(batch.size(), answers, EngineProtocol.Probe::index).stream().map(it -> it.map(this::probeOf)).toList();
+    Stream<EngineProtocol.Probe> answers =
+        run(Question.PROBE, plain(batch), millis).all("probe", EngineProtocol.Probe.class);
+    return inOrder(batch.size(), answers, EngineProtocol.Probe::index).stream()
+        .map(it -> it.map(this::probeOf))
+        .toList();
   }
 
   @Override
@@ -157,7 +166,10 @@ final class EngineSubject implements Subject, Inspector {
   @Override
   public List<Row> searchKillers(int most, long millis) {
     long limit = Math.max(0, millis);
-    EngineProcess.Answer answer = ask(new EngineProtocol.Strengthening(EngineProtocol.Command.STRENGTHEN, limit, most), limit);
+    EngineProcess.Answer answer =
+        ask(
+            new EngineProtocol.Strengthening(EngineProtocol.Command.STRENGTHEN, limit, most),
+            limit);
     mutants = answer.one("mutants", EngineProtocol.Mutants.class);
     return answer.all("row", EngineProtocol.Row.class).map(this::row).toList();
   }
@@ -166,7 +178,9 @@ final class EngineSubject implements Subject, Inspector {
   public List<Boolean> varies(List<List<Step>> batch) {
     EngineProcess.Answer answer = run(Question.ADDRESSES, plain(batch), SCREENING_MILLIS);
     List<Optional<EngineProtocol.Row>> rows = rowsIn(answer, batch.size());
-    return IntStream.range(0, batch.size()).mapToObj(i -> rows.get(i).isEmpty() && i < started(answer)).toList();
+    return IntStream.range(0, batch.size())
+        .mapToObj(i -> rows.get(i).isEmpty() && i < started(answer))
+        .toList();
   }
 
   private static int started(EngineProcess.Answer answer) {
@@ -182,7 +196,10 @@ final class EngineSubject implements Subject, Inspector {
   @Override
   public List<Optional<Sight>> inspect(List<Inspection> batch, long millis) {
     EngineProcess.Answer answer =
-        run(Question.INSPECT, batch.stream().map(it -> new EngineProtocol.Run(it.steps(), it.view())).toList(), millis);
+        run(
+            Question.INSPECT,
+            batch.stream().map(it -> new EngineProtocol.Run(it.steps(), it.view())).toList(),
+            millis);
     return rowsIn(answer, batch.size()).stream()
         .limit(started(answer))
         .map(
@@ -192,7 +209,9 @@ final class EngineSubject implements Subject, Inspector {
                         row.shows().stream()
                             .filter(it -> it.kind() == Show.Kind.VALUE)
                             .findFirst()
-                            .map(it -> new Sight(it.hash(), it.size(), it.values(), row.revisits()))))
+                            .map(
+                                it ->
+                                    new Sight(it.hash(), it.size(), it.values(), row.revisits()))))
         .toList();
   }
 
@@ -202,11 +221,21 @@ final class EngineSubject implements Subject, Inspector {
         IntStream.concat(
             BitSet.valueOf(HexFormat.of().parseHex(slots)).stream(),
             IntStream.range(0, pairs.length / 2)
-                .map(i -> request.slots() + (pairs[2 * i] & 0xff) + ((pairs[2 * i + 1] & 0xff) << Byte.SIZE))));
+                .map(
+                    i ->
+                        request.slots()
+                            + (pairs[2 * i] & 0xff)
+                            + ((pairs[2 * i + 1] & 0xff) << Byte.SIZE))));
   }
 
   private Probe probeOf(EngineProtocol.Probe it) {
-    return new Probe(goals(it.slots(), it.notes()), it.failures(), it.endsInFailure(), it.oddities(), it.textSize(), it.textHash());
+    return new Probe(
+        goals(it.slots(), it.notes()),
+        it.failures(),
+        it.endsInFailure(),
+        it.oddities(),
+        it.textSize(),
+        it.textHash());
   }
 
   Row row(EngineProtocol.Row row) {
@@ -218,7 +247,10 @@ final class EngineSubject implements Subject, Inspector {
             Row.Trait.USES_FOLDER, row.usesFolder(),
             Row.Trait.USES_STUBS, row.usesStubs(),
             Row.Trait.FAILS_ALLOCATION, row.failedAllocation(),
-            Row.Trait.LEAKS_EXCEPTION, row.shows().stream().anyMatch(it -> STANDARD_MESSAGE.matcher(Argument.decoded(it.message())).matches()))
+            Row.Trait.LEAKS_EXCEPTION,
+                row.shows().stream()
+                    .anyMatch(
+                        it -> STANDARD_MESSAGE.matcher(Argument.decoded(it.message())).matches()))
         .forEach((trait, holds) -> Stream.of(trait).filter(_ -> holds).forEach(traits::add));
     return new Row(
         Steps.numbered(row.steps()),

@@ -163,7 +163,9 @@ public final class LibraryProgram {
           if (stub.equals(Externals.UNEXPECTED)
               || (SystemStubs.isStub(stub) && !hasStub.test(stub))) {
             refused.add(symbol);
-          } else if (mainFile.equals("engine") && SystemStubs.isStub(stub) && !SystemStubs.opensFiles(stub)) {
+          } else if (mainFile.equals("engine")
+              && SystemStubs.isStub(stub)
+              && !SystemStubs.opensFiles(stub)) {
             noted.put(symbol, stub);
           } else {
             all.add("-Wl,--defsym=__wrap_%s=%s".formatted(symbol, stub));
@@ -181,8 +183,12 @@ public final class LibraryProgram {
    * are all integers or pointers, to its stub.
    */
   private synchronized Path wrappers(List<String> refused, Map<String, String> noted) {
-    StringBuilder code = new StringBuilder("long farkas_refuse(const char *);\nextern int farkas_used_stub;\n");
-    refused.forEach(it -> code.append("long __wrap_%1$s(void) { return farkas_refuse(\"%1$s\"); }\n".formatted(it)));
+    StringBuilder code =
+        new StringBuilder("long farkas_refuse(const char *);\nextern int farkas_used_stub;\n");
+    refused.forEach(
+        it ->
+            code.append(
+                "long __wrap_%1$s(void) { return farkas_refuse(\"%1$s\"); }\n".formatted(it)));
     noted.forEach(
         (symbol, stub) ->
             code.append(

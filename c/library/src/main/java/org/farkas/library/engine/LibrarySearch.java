@@ -111,7 +111,8 @@ public final class LibrarySearch {
 
     /** The share of their times that the phases keep if the trial gets so many rows. */
     double shareFor(long rows) {
-      long usable = Math.max(allowance.millis - rows * allowance.millisPerTest, allowance.millis / 3);
+      long usable =
+          Math.max(allowance.millis - rows * allowance.millisPerTest, allowance.millis / 3);
       return Math.min(1, usable / (double) (searchMillis + polishMillis + strengthenMillis));
     }
   }

@@ -68,7 +68,13 @@ final class SearchSession {
     LibrarySearch.Limits limits = request.limits();
     subject.define(members.views());
     EngineProcess.Answer answer =
-        search(request.compares() ? limits.with((long) (LEARNING_SHARE * limits.searchMillis()) + 1, LibrarySearch.Yield.IGNORED) : limits, false);
+        search(
+            request.compares()
+                ? limits.with(
+                    (long) (LEARNING_SHARE * limits.searchMillis()) + 1,
+                    LibrarySearch.Yield.IGNORED)
+                : limits,
+            false);
     EngineProtocol.Learnt learnt = answer.one("learnt", EngineProtocol.Learnt.class);
     Set<Integer> pure = Set.copyOf(learnt.pure());
     subject.learnPurity(pure);
@@ -76,40 +82,59 @@ final class SearchSession {
         answer
             .all("entry", EngineProtocol.Entry.class)
             .sorted(Comparator.comparingInt(EngineProtocol.Entry::cost))
-            .map(it -> new RowFinder.Found(Steps.numbered(it.steps()).stream().map(Step::heard).toList(), subject.goals(it.slots(), it.notes())))
+            .map(
+                it ->
+                    new RowFinder.Found(
+                        Steps.numbered(it.steps()).stream().map(Step::heard).toList(),
+                        subject.goals(it.slots(), it.notes())))
             .filter(it -> !Steps.calls(it.steps()).isEmpty())
             .toList();
     double share = limits.shareFor((long) (ROWS_PER_ENTRY * found.size()));
     long start = subject.nowMillis();
     long millis = (long) (share * limits.polishMillis());
     new ViewLearner(api, members, subject, subject)
-        .learn(found, vocabulary.samples(), pure, learnt.destructors(), Math.max(LEAST_VIEW_MILLIS, millis / 3));
+        .learn(
+            found,
+            vocabulary.samples(),
+            pure,
+            learnt.destructors(),
+            Math.max(LEAST_VIEW_MILLIS, millis / 3));
     DebugLog.log("the views are learnt after %d ms", subject.nowMillis() - start);
     RowFinder.Result rows =
         request.compares()
             ? new RowFinder.Result(differences(), List.of(), 0)
             : new RowFinder(subject, vocabulary, limits.seed())
-                .find(found, Math.max(LEAST_ROW_MILLIS, start + millis - subject.nowMillis()), (long) (share * limits.strengthenMillis()));
+                .find(
+                    found,
+                    Math.max(LEAST_ROW_MILLIS, start + millis - subject.nowMillis()),
+                    (long) (share * limits.strengthenMillis()));
     return result(answer, learnt, rows);
   }
 
   private EngineProcess.Answer search(LibrarySearch.Limits limits, boolean compares) {
     return subject.ask(
-        new EngineProtocol.Search(EngineProtocol.Command.SEARCH, EngineInput.settings(request.with(limits), compares)),
+        new EngineProtocol.Search(
+            EngineProtocol.Command.SEARCH, EngineInput.settings(request.with(limits), compares)),
         limits.searchMillis());
   }
 
   /** The rows on which two versions differ. The index of each says whether it does by a fault. */
   private List<Row> differences() {
-    List<EngineProtocol.Row> all = search(request.limits(), true).all("row", EngineProtocol.Row.class).toList();
+    List<EngineProtocol.Row> all =
+        search(request.limits(), true).all("row", EngineProtocol.Row.class).toList();
     List<EngineProtocol.Run> runs =
-        all.stream().map(it -> new EngineProtocol.Run(Steps.numbered(it.steps()), it.probe().index())).toList();
+        all.stream()
+            .map(it -> new EngineProtocol.Run(Steps.numbered(it.steps()), it.probe().index()))
+            .toList();
     List<Optional<Row>> shrunk = shrunk(Question.DIFFERENCE, runs, false);
-    return IntStream.range(0, all.size()).mapToObj(i -> shrunk.get(i).orElseGet(() -> subject.row(all.get(i)))).toList();
+    return IntStream.range(0, all.size())
+        .mapToObj(i -> shrunk.get(i).orElseGet(() -> subject.row(all.get(i))))
+        .toList();
   }
 
   /** The simplest form of each run for which the engine still says yes to a question. */
-  private List<Optional<Row>> shrunk(Question question, List<EngineProtocol.Run> runs, boolean least) {
+  private List<Optional<Row>> shrunk(
+      Question question, List<EngineProtocol.Run> runs, boolean least) {
     long end = subject.nowMillis() + SHRINKING_MILLIS;
     List<List<Step>> simplest =
         new Shrinker(new RowCosts(subject.signatures(), vocabulary), least)
@@ -119,7 +144,12 @@ final class SearchSession {
                     subject
                         .rows(
                             question,
-                            attempts.stream().map(it -> new EngineProtocol.Run(it.steps(), runs.get(it.index()).subject())).toList(),
+                            attempts.stream()
+                                .map(
+                                    it ->
+                                        new EngineProtocol.Run(
+                                            it.steps(), runs.get(it.index()).subject()))
+                                .toList(),
                             SHRINKING_MILLIS)
                         .stream()
                         .map(Optional::isPresent)
@@ -127,7 +157,9 @@ final class SearchSession {
                 () -> subject.nowMillis() < end);
     return subject.rows(
         question,
-        IntStream.range(0, runs.size()).mapToObj(i -> new EngineProtocol.Run(simplest.get(i), runs.get(i).subject())).toList(),
+        IntStream.range(0, runs.size())
+            .mapToObj(i -> new EngineProtocol.Run(simplest.get(i), runs.get(i).subject()))
+            .toList(),
         SHRINKING_MILLIS);
   }
 
@@ -139,7 +171,10 @@ final class SearchSession {
             .all("fault", EngineProtocol.Entry.class)
             .map(it -> new EngineProtocol.Run(Steps.numbered(it.steps()), it.index()))
             .toList();
-    return shrunk(Question.FAULT, runs, true).stream().flatMap(Optional::stream).map(it -> scenario(it.steps())).toList();
+    return shrunk(Question.FAULT, runs, true).stream()
+        .flatMap(Optional::stream)
+        .map(it -> scenario(it.steps()))
+        .toList();
   }
 
   private Scenario scenario(List<Step> steps) {
@@ -147,17 +182,21 @@ final class SearchSession {
   }
 
   private Set<String> names(Collection<Integer> operations) {
-    return operations.stream().map(it -> api.operations().get(it).name()).collect(Collectors.toSet());
+    return operations.stream()
+        .map(it -> api.operations().get(it).name())
+        .collect(Collectors.toSet());
   }
 
-  private LibrarySearch.Result result(EngineProcess.Answer answer, EngineProtocol.Learnt learnt, RowFinder.Result rows)
+  private LibrarySearch.Result result(
+      EngineProcess.Answer answer, EngineProtocol.Learnt learnt, RowFinder.Result rows)
       throws IOException {
     BitSet killed = new BitSet();
     BitSet survivors = new BitSet();
     subject.mutants.killed().forEach(killed::set);
     subject.mutants.survivors().forEach(survivors::set);
     return new LibrarySearch.Result(
-        new RowPrinter.Source(api, members.views(), subject.signatures(), request.surroundings().samplePaths()),
+        new RowPrinter.Source(
+            api, members.views(), subject.signatures(), request.surroundings().samplePaths()),
         rows,
         request.compares() ? List.of() : faults(answer),
         IntStream.range(0, api.types().size())
@@ -180,11 +219,17 @@ final class SearchSession {
     seen.addAll(learnt.builders());
     for (Row row : rows) {
       for (Step step : row.steps()) {
-        boolean returnsObject = api.operations().get(step.operation()).result().role() == ApiParameter.Role.OBJECT;
+        boolean returnsObject =
+            api.operations().get(step.operation()).result().role() == ApiParameter.Role.OBJECT;
         boolean isShown =
             step.isRelease()
                 || row.shows().stream()
-                    .anyMatch(it -> it.after() > step.id() || (it.after() == step.id() && (returnsObject || !it.place().equals(Place.result(step.id())))));
+                    .anyMatch(
+                        it ->
+                            it.after() > step.id()
+                                || (it.after() == step.id()
+                                    && (returnsObject
+                                        || !it.place().equals(Place.result(step.id())))));
         (isShown ? seen : hidden).add(step.operation());
       }
     }
@@ -209,9 +254,15 @@ final class SearchSession {
               each.cause(),
               EngineProtocol.text(each.detail()),
               each.runs(),
-              index < 0 || index >= places.size() ? Optional.empty() : places.get(index).stream().findFirst(),
-              each.passed().stream().map(it -> it.within(request.surroundings().root())).findFirst(),
-              Optional.of(Steps.numbered(each.steps())).filter(it -> !it.isEmpty()).map(this::scenario),
+              index < 0 || index >= places.size()
+                  ? Optional.empty()
+                  : places.get(index).stream().findFirst(),
+              each.passed().stream()
+                  .map(it -> it.within(request.surroundings().root()))
+                  .findFirst(),
+              Optional.of(Steps.numbered(each.steps()))
+                  .filter(it -> !it.isEmpty())
+                  .map(this::scenario),
               slots,
               names(each.operations())));
     }

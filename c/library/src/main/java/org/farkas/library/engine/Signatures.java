@@ -35,7 +35,9 @@ final class Signatures {
   private static Signature.Use use(ApiOperation operation) {
     return switch (operation.purpose()) {
       case CALL, PROGRAM ->
-          operation.setsUp() || operation.name().startsWith("std::") ? Signature.Use.HELPER : Signature.Use.CALL;
+          operation.setsUp() || operation.name().startsWith("std::")
+              ? Signature.Use.HELPER
+              : Signature.Use.CALL;
       case FIXTURE -> Signature.Use.CALL;
       case LITERAL, ARRAY, FREE, FEED, VIEW -> Signature.Use.HELPER;
       case ZEROED, ASSIGN -> Signature.Use.INVENTED;
@@ -51,16 +53,24 @@ final class Signatures {
         : Signature.NO_TYPE;
   }
 
-  private static Signature.Parameter parameter(LibraryApi api, ApiOperation operation, ApiParameter it) {
+  private static Signature.Parameter parameter(
+      LibraryApi api, ApiOperation operation, ApiParameter it) {
     CType element = it.pointee().voidAsBytes();
-    boolean countsZeros = operation.purpose() == ApiOperation.Purpose.ARRAY && it.name().equals(ApiOperation.ZEROS);
+    boolean countsZeros =
+        operation.purpose() == ApiOperation.Purpose.ARRAY && it.name().equals(ApiOperation.ZEROS);
     Signature.Kind kind =
         switch (it.role()) {
           case NUMBER -> countsZeros ? Signature.Kind.OTHER : Signature.Kind.NUMBER;
           case REAL -> Signature.Kind.REAL;
           case LENGTH, END -> Signature.Kind.DERIVED;
-          case CELL -> it.partner() >= 0 ? Signature.Kind.DERIVED : element.isInteger() ? Signature.Kind.NUMBER : Signature.Kind.REAL;
-          case DATA -> element.sizeBytes() == 1 ? Signature.Kind.DATA : element.isInteger() ? Signature.Kind.INTEGERS : Signature.Kind.REALS;
+          case CELL ->
+              it.partner() >= 0
+                  ? Signature.Kind.DERIVED
+                  : element.isInteger() ? Signature.Kind.NUMBER : Signature.Kind.REAL;
+          case DATA ->
+              element.sizeBytes() == 1
+                  ? Signature.Kind.DATA
+                  : element.isInteger() ? Signature.Kind.INTEGERS : Signature.Kind.REALS;
           case STREAM -> Signature.Kind.DATA;
           case ANY -> Signature.Kind.ITEM;
           case OBJECT, VARIABLE -> Signature.Kind.OBJECT;
@@ -74,7 +84,12 @@ final class Signatures {
         Signature.Domain.valueOf(it.domain().name()),
         it.choices().stream().map(CType.EnumConstant::value).toList(),
         it.isConstant(),
-        it.mayBeNull() && it.role() != Role.END && it.role() != Role.NOTHING && !(operation.purpose() == ApiOperation.Purpose.ASSIGN && it.member().isEmpty()),
-        it.elements() == 0 && !it.isEmbeddedArray() && !it.passes(CppInterface.Passing.ELEMENTS), it.role() == Role.STREAM);
+        it.mayBeNull()
+            && it.role() != Role.END
+            && it.role() != Role.NOTHING
+            && !(operation.purpose() == ApiOperation.Purpose.ASSIGN && it.member().isEmpty()),
+        it.elements() == 0 && !it.isEmbeddedArray() && !it.passes(CppInterface.Passing.ELEMENTS),
+        it.role() == Role.STREAM,
+        it.role() == Role.CELL);
   }
 }

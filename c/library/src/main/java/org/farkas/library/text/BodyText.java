@@ -64,16 +64,27 @@ final class BodyText {
       if (loops && operation(step.id()).purpose() == ApiOperation.Purpose.FAIL_ALLOCATION) {
         names.replace(new Place(step.id(), 0), new ScenarioValue.Scalar("farkas_turn"));
       } else if (!loops) {
-        IntStream.range(0, step.arguments().size()).forEach(i -> addParameter(new Place(step.id(), i)));
+        IntStream.range(0, step.arguments().size())
+            .forEach(i -> addParameter(new Place(step.id(), i)));
       }
     }
     body.shows().stream()
         .filter(it -> it.place().isResult())
-        .filter(it -> it.kind() == Show.Kind.SIZED || (it.after() != it.place().step() && it.kind() != Show.Kind.THROWS))
+        .filter(
+            it ->
+                it.kind() == Show.Kind.SIZED
+                    || (it.after() != it.place().step() && it.kind() != Show.Kind.THROWS))
         .forEach(it -> names.keep(it.place()));
-    steps.stream().filter(it -> it.watches(Place.RESULT)).forEach(it -> names.keep(Place.result(it.id())));
+    steps.stream()
+        .filter(it -> it.watches(Place.RESULT))
+        .forEach(it -> names.keep(Place.result(it.id())));
     this.scenario =
-        names.of(steps, IntStream.range(0, end).filter(body.sample()::throwsAt).boxed().collect(Collectors.toSet()));
+        names.of(
+            steps,
+            IntStream.range(0, end)
+                .filter(body.sample()::throwsAt)
+                .boxed()
+                .collect(Collectors.toSet()));
     this.writer = Statements.of(api, scenario);
     steps.forEach(this::write);
   }
@@ -83,22 +94,37 @@ final class BodyText {
   }
 
   private Argument argumentOf(Row row, Place place) {
-    return (place.step() < row.calls().size() ? row : body.sample()).steps().get(place.step()).arguments().get(place.part());
+    return (place.step() < row.calls().size() ? row : body.sample())
+        .steps()
+        .get(place.step())
+        .arguments()
+        .get(place.part());
   }
 
   private void addParameter(Place place) {
     Argument first = argumentOf(body.sample(), place);
-    Signature.Parameter kind = printer.signatures.get(steps.get(place.step()).operation()).parameters().get(place.part());
-    if (!kind.takesFromRows(first) || body.rows().stream().allMatch(it -> argumentOf(it, place).equals(first))) {
+    Signature.Parameter kind =
+        printer.signatures.get(steps.get(place.step()).operation()).parameters().get(place.part());
+    if (!kind.takesFromRows(first)
+        || body.rows().stream().allMatch(it -> argumentOf(it, place).equals(first))) {
       return;
     }
     ApiParameter parameter = operation(place.step()).part(place.part());
     String stem = parameter.name().replaceFirst(".*\\.", "");
-    boolean hasVariable = parameter.role() == Role.CELL || (kind.isData(first) && !parameter.isConstant());
-    String name = names.take(stem.matches("[A-Za-z]\\w*") && !hasVariable ? stem : kind.isData(first) ? "text" : "value");
+    boolean hasVariable =
+        parameter.role() == Role.CELL || (kind.isData(first) && !parameter.isConstant());
+    String name =
+        names.take(
+            stem.matches("[A-Za-z]\\w*") && !hasVariable
+                ? stem
+                : kind.isData(first) ? "text" : "value");
     if (!kind.isData(first)) {
       names.replace(place, new ScenarioValue.Scalar(name));
-      parameters.put(place, first.mode() == Argument.Mode.ITEM ? "int " + name : api.declare(parameter.pointee(), name));
+      parameters.put(
+          place,
+          first.mode() == Argument.Mode.ITEM
+              ? "int " + name
+              : api.declare(parameter.pointee(), name));
     } else if (body.rows().stream().anyMatch(it -> argumentOf(it, place).data().indexOf(0) >= 0)) {
       String size = names.take("size");
       sized.add(place);
@@ -116,34 +142,51 @@ final class BodyText {
 
   /** The arguments with which a row calls the body. */
   String argumentsOf(Row row) {
-    return parameters.keySet().stream().map(it -> literal(it, argumentOf(row, it))).collect(Collectors.joining(", "));
+    return parameters.keySet().stream()
+        .map(it -> literal(it, argumentOf(row, it)))
+        .collect(Collectors.joining(", "));
   }
 
   private String literal(Place place, Argument argument) {
     ApiParameter parameter = operation(place.step()).part(place.part());
     if (argument.mode() == Argument.Mode.ITEM) {
       return Long.toString(argument.value());
-    } else if (argument.mode() == Argument.Mode.IN_FILE || parameter.role().compareTo(Role.LENGTH) > 0 && parameter.role() != Role.CELL) {
+    } else if (argument.mode() == Argument.Mode.IN_FILE
+        || parameter.role().compareTo(Role.LENGTH) > 0 && parameter.role() != Role.CELL) {
       String text = ValueText.string(argument.data());
       return sized.contains(place) ? "BYTES(" + text + ")" : text;
     }
     String number = NamedSteps.number(argument.value(), parameter);
-    return api.cpp().isPresent() ? CppLiterals.number(number, parameter.pointee(), false) : ValueText.number(number);
+    return api.cpp().isPresent()
+        ? CppLiterals.number(number, parameter.pointee(), false)
+        : ValueText.number(number);
   }
 
   private void write(Step step) {
     int closed = writer.closings.size();
     Statements.Code code = writer.next(scenario.operations().get(step.id()));
-    List<Show> shows = step.isRelease() ? List.of() : body.shows().stream().filter(it -> it.after() == step.id()).toList();
+    List<Show> shows =
+        step.isRelease()
+            ? List.of()
+            : body.shows().stream().filter(it -> it.after() == step.id()).toList();
     Place result = Place.result(step.id());
     Optional<Show> ofResult =
-        shows.stream().filter(it -> it.place().equals(result) && it.kind() != Show.Kind.THROWS).min(Comparator.comparing(Show::kind));
+        shows.stream()
+            .filter(it -> it.place().equals(result) && it.kind() != Show.Kind.THROWS)
+            .min(Comparator.comparing(Show::kind));
     List<String> all = new ArrayList<>(code.before());
     if (!code.expression().isEmpty()) {
-      all.add(statement(step, ofResult.map(it -> ofValue(it, code.expression())).orElse(code.alone()), shows));
+      all.add(
+          statement(
+              step,
+              ofResult.map(it -> ofValue(it, code.expression())).orElse(code.alone()),
+              shows));
     } else {
       Stream.of(code.alone()).filter(it -> !it.isEmpty()).forEach(it -> all.add(it + ";"));
-      ofResult.filter(it -> it.kind() != Show.Kind.ABSENT || !isGuarded(result)).flatMap(this::text).ifPresent(all::add);
+      ofResult
+          .filter(it -> it.kind() != Show.Kind.ABSENT || !isGuarded(result))
+          .flatMap(this::text)
+          .ifPresent(all::add);
     }
     shows.stream()
         .filter(it -> !it.place().equals(result))
@@ -166,8 +209,12 @@ final class BodyText {
       text = "show_text(farkas_printed(%s, [&] { %s; })%s)".formatted(each.detail(), text, cut);
     }
     text = step.times() > 1 ? "REPEAT(%d, %s)".formatted(step.times(), text) : text;
-    boolean isLast = step.id() == steps.size() - 1 && step.id() >= body.sample().fixtureSize()
-        && body.shows().stream().noneMatch(it -> it.after() >= step.id() && !it.place().equals(Place.result(step.id())));
+    boolean isLast =
+        step.id() == steps.size() - 1
+            && step.id() >= body.sample().fixtureSize()
+            && body.shows().stream()
+                .noneMatch(
+                    it -> it.after() >= step.id() && !it.place().equals(Place.result(step.id())));
     if (body.mayThrow(step.id()) && !isLast) {
       text = "TRY(%s)".formatted(text);
     }
@@ -188,14 +235,20 @@ final class BodyText {
     if (show.kind() == Show.Kind.SIZED) {
       Argument cell = steps.get(show.after()).arguments().get(show.number());
       return "show_bytes(%s, %s)"
-          .formatted(value, names.nameOf(cell.isMade() ? cell.source() : new Place(show.after(), show.number())).orElseThrow());
+          .formatted(
+              value,
+              names
+                  .nameOf(cell.isMade() ? cell.source() : new Place(show.after(), show.number()))
+                  .orElseThrow());
     } else if (show.kind() != Show.Kind.VALUE) {
       return "show_set(%s)".formatted(value);
     }
     Form form =
         place.isResult()
             ? printer.views.resultOf(steps.get(place.step()).operation())
-            : printer.views.formOf(parameter, parameter.role() == Role.VARIABLE ? parameter.pointee() : parameter.declared());
+            : printer.views.formOf(
+                parameter,
+                parameter.role() == Role.VARIABLE ? parameter.pointee() : parameter.declared());
     boolean isObject = names.nameOf(place).map(writer::isObject).orElse(form.byValue());
     return form.kind() == Form.Kind.OBJECT
         ? printer.viewText.object(form.view(), value, isObject, parameter.isConstant())
@@ -212,7 +265,11 @@ final class BodyText {
           case THROWS, PRINTS -> null;
           case ABSENT -> isOwnResult ? ofValue(show, name) + ";" : null;
           case VALUE, SIZED, PRESENCE ->
-              name.isEmpty() ? null : isOwnResult ? ofValue(show, name) + ";" : labelled.formatted(ofValue(show, name));
+              name.isEmpty()
+                  ? null
+                  : isOwnResult
+                      ? ofValue(show, name) + ";"
+                      : labelled.formatted(ofValue(show, name));
           case CONTENTS -> contents(name).map(labelled::formatted).orElse(null);
           case CALLS -> "show_calls();";
           case DEVICE -> "SHOW_AS(\"device\", show_int(farkas_device_checksum()));";
@@ -234,7 +291,10 @@ final class BodyText {
       return Optional.of("show_buffer(%1$s_data, sizeof %1$s_data)".formatted(name))
           .filter(_ -> copied.isEmpty() && SampleData.of(initial).isEmpty());
     } else if (copied.isPresent() || SampleData.of(initial).isPresent()) {
-      return Optional.of("show_buffer(%s, %s)".formatted(writer.pointer(name), copied.map(DataParameter::size).orElse(name + ".size")));
+      return Optional.of(
+          "show_buffer(%s, %s)"
+              .formatted(
+                  writer.pointer(name), copied.map(DataParameter::size).orElse(name + ".size")));
     }
     return Optional.of(
         element.sizeBytes() == 1 || (element instanceof CType.Enumeration && api.cpp().isPresent())
@@ -259,7 +319,11 @@ final class BodyText {
   private List<String> lastShows(int from, int to) {
     return body.shows().stream()
         .filter(it -> it.after() == end)
-        .filter(it -> it.kind() == Show.Kind.DEVICE ? to == end : it.place().step() >= from && it.place().step() < to)
+        .filter(
+            it ->
+                it.kind() == Show.Kind.DEVICE
+                    ? to == end
+                    : it.place().step() >= from && it.place().step() < to)
         .flatMap(it -> text(it).stream())
         .toList();
   }
@@ -279,18 +343,29 @@ final class BodyText {
     List<String> rest = new ArrayList<>(statements(first, cut, () -> lastShows(first, cut)));
     rest = rest.subList(all.size(), rest.size());
     List<String> ofObject =
-        steps.stream().filter(it -> it.isRelease() && it.released().equals(object)).flatMap(it -> lines.get(it.id()).stream()).toList();
-    boolean isShown = body.shows().stream().anyMatch(it -> it.place().equals(object) && it.kind() != Show.Kind.ABSENT);
+        steps.stream()
+            .filter(it -> it.isRelease() && it.released().equals(object))
+            .flatMap(it -> lines.get(it.id()).stream())
+            .toList();
+    boolean isShown =
+        body.shows().stream()
+            .anyMatch(it -> it.place().equals(object) && it.kind() != Show.Kind.ABSENT);
     String lack = object.isResult() && !isShown ? "show_set(%s); ".formatted(name) : "";
     boolean onlyForObject =
-        lastShows(first, cut).size() <= (isShown ? 1 : 0) && rest.size() == lastShows(first, cut).size() + ofObject.size();
+        lastShows(first, cut).size() <= (isShown ? 1 : 0)
+            && rest.size() == lastShows(first, cut).size() + ofObject.size();
     if (onlyForObject && first == 0) {
-      all.add(lack.isEmpty() ? "if (!%s) return;".formatted(name) : "if (!%s) { %sreturn; }".formatted(name, lack));
+      all.add(
+          lack.isEmpty()
+              ? "if (!%s) return;".formatted(name)
+              : "if (!%s) { %sreturn; }".formatted(name, lack));
       all.addAll(guarded);
       all.addAll(rest);
       return all;
     }
-    Stream.of(lack.strip()).filter(it -> !it.isEmpty()).forEach(it -> all.add("if (!%s) %s".formatted(name, it)));
+    Stream.of(lack.strip())
+        .filter(it -> !it.isEmpty())
+        .forEach(it -> all.add("if (!%s) %s".formatted(name, it)));
     all.addAll(Pieces.block("if (%s)".formatted(name), guarded));
     rest.forEach(it -> all.add(ofObject.contains(it) ? "if (%s) %s".formatted(name, it) : it));
     return all;
@@ -299,7 +374,11 @@ final class BodyText {
   /** The call that shows the watched object of its fixture; empty if it does not show that. */
   Optional<String> watchedView() {
     return body.shows().stream()
-        .filter(it -> it.after() == end && it.kind() == Show.Kind.VALUE && it.place().step() < body.sample().fixtureSize())
+        .filter(
+            it ->
+                it.after() == end
+                    && it.kind() == Show.Kind.VALUE
+                    && it.place().step() < body.sample().fixtureSize())
         .findFirst()
         .map(it -> ofValue(it, names.nameOf(it.place()).orElseThrow()));
   }
@@ -308,7 +387,9 @@ final class BodyText {
   String watchedName() {
     return steps.stream()
         .filter(it -> it.watched() != 0)
-        .flatMap(it -> names.nameOf(new Place(it.id(), Long.numberOfTrailingZeros(it.watched()))).stream())
+        .flatMap(
+            it ->
+                names.nameOf(new Place(it.id(), Long.numberOfTrailingZeros(it.watched()))).stream())
         .findFirst()
         .orElse("fixture");
   }

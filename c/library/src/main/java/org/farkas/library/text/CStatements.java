@@ -153,8 +153,7 @@ final class CStatements extends Statements {
         scenario.operations().stream()
             .filter(it -> it.arguments().containsValue(new ScenarioValue.Made(name, false)))
             .toList();
-    return users.size() == 1
-        && holdsStructures(api.operation(users.getFirst()).orElseThrow());
+    return users.size() == 1 && holdsStructures(api.operation(users.getFirst()).orElseThrow());
   }
 
   /** An array of pointers needs a variable for each structure. */
@@ -184,7 +183,8 @@ final class CStatements extends Statements {
     Optional<SampleData> sample = SampleData.of(contents);
     Optional<DataParameter> given = DataParameter.of(contents);
     if (given.isPresent()) {
-      return "farkas_write_file(%s, %s, %s)".formatted(name, given.get().text(), given.get().size());
+      return "farkas_write_file(%s, %s, %s)"
+          .formatted(name, given.get().text(), given.get().size());
     } else if (sample.isEmpty()) {
       return "farkas_new_file(%s, %s)"
           .formatted(name, ValueText.string(LibraryCalls.contents(contents)));
@@ -219,10 +219,7 @@ final class CStatements extends Statements {
       case ScenarioValue.Made it -> use(parameter, it.name());
       case ScenarioValue.Address it -> {
         if (makers.putIfAbsent(it.name(), parameter) == null) {
-          declare(
-              it.name(),
-              parameter,
-              Objects.requireNonNull(scenario.objects().get(it.name())));
+          declare(it.name(), parameter, Objects.requireNonNull(scenario.objects().get(it.name())));
         }
         yield use(parameter, it.name());
       }
@@ -339,5 +336,4 @@ final class CStatements extends Statements {
   private static String storage(long bytes) {
     return bytes > MAX_STACK_BYTES ? "static " : "";
   }
-
 }

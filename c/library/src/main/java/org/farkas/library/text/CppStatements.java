@@ -37,7 +37,10 @@ final class CppStatements extends Statements {
       String name = step.result().get();
       makers.put(name, operation.result());
       return code(
-          "", constructs ? type + " " + name + expression : declaration(call.result()) + name + " = " + expression);
+          "",
+          constructs
+              ? type + " " + name + expression
+              : declaration(call.result()) + name + " = " + expression);
     }
     String value = constructs ? type + (expression.isEmpty() ? "()" : expression) : expression;
     return code(value, call.form().standsAlone() ? value : "(void)(" + value + ")");
@@ -100,10 +103,7 @@ final class CppStatements extends Statements {
       case ScenarioValue.Made it -> use(parameter, it.name(), call);
       case ScenarioValue.Address it -> {
         if (makers.putIfAbsent(it.name(), parameter) == null) {
-          declare(
-              it.name(),
-              parameter,
-              Objects.requireNonNull(scenario.objects().get(it.name())));
+          declare(it.name(), parameter, Objects.requireNonNull(scenario.objects().get(it.name())));
         }
         yield use(parameter, it.name(), call);
       }
@@ -126,7 +126,9 @@ final class CppStatements extends Statements {
         String path =
             DataParameter.of(contents)
                 .map(data -> "farkas_give_file(%s, %s)".formatted(data.text(), data.size()))
-                .orElseGet(() -> it.form().replace("$0", ValueText.string(LibraryCalls.contents(contents))));
+                .orElseGet(
+                    () ->
+                        it.form().replace("$0", ValueText.string(LibraryCalls.contents(contents))));
         yield exact && cpp.passing() == Passing.STRING ? cpp.spelling() + "(" + path + ")" : path;
       }
       case ScenarioValue.Composed it -> {
@@ -256,5 +258,4 @@ final class CppStatements extends Statements {
       before.add(CStatements.array(api, name, parameter, value, /* roomForEnd= */ true));
     }
   }
-
 }

@@ -63,7 +63,8 @@ public final class CppSupport {
             .filter(it -> it.names.stream().anyMatch(isUsed))
             .map(it -> part(it.file))
             .collect(Collectors.joining())
-        + SupportText.part("items", words.contains("farkas_item") || words.contains("farkas_item_number"))
+        + SupportText.part(
+            "items", words.contains("farkas_item") || words.contains("farkas_item_number"))
         + fakes;
   }
 
@@ -76,8 +77,15 @@ public final class CppSupport {
     Set<String> words = sheet.words();
     String rare = RowHelpers.withoutInline(RowHelpers.rare(words));
     words.add("farkas_calls");
-    String check = RowHelpers.part("check.cpp").replace("RESETS", "farkas_calls();").replace("COMPARISON", comparison);
-    return RowHelpers.withoutInline(RowHelpers.common(true)) + forCalls(cpp, words) + check + rare + sheet.support();
+    String check =
+        RowHelpers.part("check.cpp")
+            .replace("RESETS", "farkas_calls();")
+            .replace("COMPARISON", comparison);
+    return RowHelpers.withoutInline(RowHelpers.common(true))
+        + forCalls(cpp, words)
+        + check
+        + rare
+        + sheet.support();
   }
 
   /** A type as it can stand before a name, a star or a parenthesis. */

@@ -28,7 +28,9 @@ record DataParameter(String text, String size) {
 
   ScenarioValue value() {
     return new ScenarioValue.Composed(
-        FORM, new TreeMap<>(Map.of(0L, new ScenarioValue.Scalar(text), 1L, new ScenarioValue.Scalar(size))));
+        FORM,
+        new TreeMap<>(
+            Map.of(0L, new ScenarioValue.Scalar(text), 1L, new ScenarioValue.Scalar(size))));
   }
 
   /** Whether its rows give the size too, because their data has zeros. */

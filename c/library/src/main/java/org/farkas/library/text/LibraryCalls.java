@@ -33,7 +33,13 @@ public record LibraryCalls(Scenario scenario, boolean usesFolder) {
   public static Scenario scenario(
       List<Scenario.Operation> steps, SequencedMap<String, ScenarioValue> objects) {
     return new Scenario(
-        steps, new LinkedHashMap<>(), new LinkedHashMap<>(), objects, List.of(), List.of(), Stop.NONE);
+        steps,
+        new LinkedHashMap<>(),
+        new LinkedHashMap<>(),
+        objects,
+        List.of(),
+        List.of(),
+        Stop.NONE);
   }
 
   /** That of its last call. */
@@ -69,6 +75,8 @@ public record LibraryCalls(Scenario scenario, boolean usesFolder) {
     return scenario.operations().stream()
         .flatMap(it -> it.arguments().values().stream())
         .anyMatch(
-            it -> it instanceof ScenarioValue.Composed each && Set.of(FILE, DESCRIPTOR).contains(each.form()));
+            it ->
+                it instanceof ScenarioValue.Composed each
+                    && Set.of(FILE, DESCRIPTOR).contains(each.form()));
   }
 }

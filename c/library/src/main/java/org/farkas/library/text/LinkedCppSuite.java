@@ -90,13 +90,16 @@ public record LinkedCppSuite(
     }
     return framework.isPresent()
         ? "EXPECT_STREQ(row_text(), expected) << #call"
-        : "farkas_check(farkas_same_text(row_text(), expected), __LINE__, #call, #expected, farkas_got)";
+        : "farkas_check(farkas_same_text(row_text(), expected), __LINE__, #call, #expected,"
+            + " farkas_got)";
   }
 
   /** The whole file. */
   public String text(CppInterface cpp, RowSheet sheet) {
     List<Body> tests =
-        sheet.tables().stream().map(it -> new Body(it.id(), RowSheet.indented(it.statements()), it.runsAlone())).toList();
+        sheet.tables().stream()
+            .map(it -> new Body(it.id(), RowSheet.indented(it.statements()), it.runsAlone()))
+            .toList();
     String support = CppSupport.forRows(cpp, sheet, comparison());
     boolean forks = tests.stream().anyMatch(Body::alone);
     String bodies = tests.stream().map(this::test).collect(Collectors.joining("\n"));

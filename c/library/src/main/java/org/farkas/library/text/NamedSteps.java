@@ -78,7 +78,12 @@ public final class NamedSteps {
     List<Step> calls = Steps.calls(steps);
     return LibraryCalls.scenario(
         steps.stream()
-            .map(it -> step(it, thrown.contains(it.id()), !calls.isEmpty() && it.id() == calls.getLast().id()))
+            .map(
+                it ->
+                    step(
+                        it,
+                        thrown.contains(it.id()),
+                        !calls.isEmpty() && it.id() == calls.getLast().id()))
             .toList(),
         objects);
   }
@@ -89,8 +94,11 @@ public final class NamedSteps {
     for (int k = 0; k < operation.parameters().size(); k++) {
       ApiParameter each = operation.part(k);
       boolean endOfNull =
-          each.role() == Role.END && k > 0 && step.arguments().get(k - 1).mode() == Argument.Mode.NULL_VALUE;
-      arguments.put(each.name(), endOfNull ? new ScenarioValue.Null() : argument(operation, step, k));
+          each.role() == Role.END
+              && k > 0
+              && step.arguments().get(k - 1).mode() == Argument.Mode.NULL_VALUE;
+      arguments.put(
+          each.name(), endOfNull ? new ScenarioValue.Null() : argument(operation, step, k));
     }
     Place result = Place.result(step.id());
     ApiParameter made = operation.result();
@@ -114,7 +122,8 @@ public final class NamedSteps {
     Argument argument = step.arguments().get(position);
     Place place = new Place(step.id(), position);
     Optional<ScenarioValue> given = Optional.ofNullable(parameters.get(place));
-    UnaryOperator<ScenarioValue> counted = it -> argument.counted() ? composed(LibraryCalls.COUNTED, it) : it;
+    UnaryOperator<ScenarioValue> counted =
+        it -> argument.counted() ? composed(LibraryCalls.COUNTED, it) : it;
     ScenarioValue plain = given.orElse(new ScenarioValue.Scalar(Long.toString(argument.value())));
     Supplier<ScenarioValue> number =
         () ->
@@ -128,7 +137,9 @@ public final class NamedSteps {
         ScenarioValue file =
             composed(
                 LibraryCalls.FILE,
-                given.or(() -> sample(argument)).orElse(new ScenarioValue.Text(argument.data(), 0)));
+                given
+                    .or(() -> sample(argument))
+                    .orElse(new ScenarioValue.Text(argument.data(), 0)));
         yield parameter.role() == Role.NUMBER ? composed(LibraryCalls.DESCRIPTOR, file) : file;
       }
       case MADE -> {
@@ -137,32 +148,45 @@ public final class NamedSteps {
       }
       // The search marks a cell that has turned out to be an array.
       case VALUE ->
-          switch (parameter.role() == Role.CELL && argument.array() ? Role.DATA : parameter.role()) {
+          switch (parameter.role() == Role.CELL && argument.array()
+              ? Role.DATA
+              : parameter.role()) {
             case NOTHING -> new ScenarioValue.Null();
             case NUMBER, REAL -> counted.apply(number.get());
             case LENGTH, END -> lengthOf(parameter, step).orElse(plain);
-            case CALLBACK -> new ScenarioValue.Callback(api.callbacks().get((int) argument.value()));
+            case CALLBACK ->
+                new ScenarioValue.Callback(api.callbacks().get((int) argument.value()));
             case CELL -> object(place, parameter, number.get());
-            case OBJECT, VARIABLE -> object(place, parameter, new ScenarioValue.Members(new LinkedHashMap<>()));
+            case OBJECT, VARIABLE ->
+                object(place, parameter, new ScenarioValue.Members(new LinkedHashMap<>()));
             case DATA, ANY, STREAM ->
                 given
                     .map(it -> parameter.isConstant() ? it : object(place, parameter, it))
-                    .orElseGet(() -> data(parameter, operation.part(position + 1).role() == Role.END, argument, place));
+                    .orElseGet(
+                        () ->
+                            data(
+                                parameter,
+                                operation.part(position + 1).role() == Role.END,
+                                argument,
+                                place));
           };
     };
   }
 
   /** The length of data that is a parameter, or a copy of one. */
   private Optional<ScenarioValue> lengthOf(ApiParameter length, Step step) {
-    if (length.partner() < 0 || step.arguments().get(length.partner()).mode() == Argument.Mode.IN_FILE) {
+    if (length.partner() < 0
+        || step.arguments().get(length.partner()).mode() == Argument.Mode.IN_FILE) {
       return Optional.empty();
     }
     Argument data = step.arguments().get(length.partner());
-    return DataParameter.of(parameters.get(data.isMade() ? data.source() : new Place(step.id(), length.partner())))
+    return DataParameter.of(
+            parameters.get(data.isMade() ? data.source() : new Place(step.id(), length.partner())))
         .map(it -> new ScenarioValue.Scalar(it.size()));
   }
 
-  private ScenarioValue data(ApiParameter parameter, boolean hasEnd, Argument argument, Place place) {
+  private ScenarioValue data(
+      ApiParameter parameter, boolean hasEnd, Argument argument, Place place) {
     Optional<ScenarioValue> sample = sample(argument);
     if (sample.isPresent()) {
       return object(place, parameter, sample.get());
@@ -173,8 +197,11 @@ public final class NamedSteps {
     ScenarioValue data =
         width == 1
             ? new ScenarioValue.Text(argument.data(), argument.value())
-            : new ScenarioValue.Bytes(argument.bytes(), Math.max(argument.value() * width, argument.bytes().length() / 2));
-    return parameter.isLiteral() || (width == 1 && parameter.isConstant() && argument.value() == 0 && !hasEnd)
+            : new ScenarioValue.Bytes(
+                argument.bytes(),
+                Math.max(argument.value() * width, argument.bytes().length() / 2));
+    return parameter.isLiteral()
+            || (width == 1 && parameter.isConstant() && argument.value() == 0 && !hasEnd)
         ? data
         : object(place, parameter, data);
   }
@@ -201,7 +228,11 @@ public final class NamedSteps {
   static String number(long value, ApiParameter parameter) {
     return parameter.integer().isEmpty()
         ? Double.toString(Double.longBitsToDouble(value))
-        : ValueText.integer(value, parameter.pointee(), parameter.choices(), parameter.domain() == ApiParameter.Domain.FLAGS);
+        : ValueText.integer(
+            value,
+            parameter.pointee(),
+            parameter.choices(),
+            parameter.domain() == ApiParameter.Domain.FLAGS);
   }
 
   private ScenarioValue object(Place place, ApiParameter parameter, ScenarioValue initial) {
@@ -218,7 +249,10 @@ public final class NamedSteps {
       stem = "list";
     } else if (!stem.matches("[A-Za-z]\\w*")
         || (!type.isData() && (parameter.role() == Role.VARIABLE || stem.length() < 3))) {
-      stem = type.isData() ? (type.isText() ? "text" : "data") : Identifiers.ofObject(api.declare(type.type(), ""));
+      stem =
+          type.isData()
+              ? (type.isText() ? "text" : "data")
+              : Identifiers.ofObject(api.declare(type.type(), ""));
     }
     String name = take(stem);
     names.put(place, name);

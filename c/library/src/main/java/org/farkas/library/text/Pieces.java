@@ -34,7 +34,11 @@ final class Pieces {
       String name =
           IntStream.iterate(1 + skipped.getOrDefault(stem, 0), it -> it + 1)
               .mapToObj(it -> it == 1 ? stem : stem + it)
-              .filter(it -> !stems.containsKey(it) && !api.headers().names().contains(it) && !RowHelpers.defines(it))
+              .filter(
+                  it ->
+                      !stems.containsKey(it)
+                          && !api.headers().names().contains(it)
+                          && !RowHelpers.defines(it))
               .findFirst()
               .orElseThrow();
       names.put(key, name);
@@ -51,16 +55,21 @@ final class Pieces {
   /** A function, with its braces where its language usually has them. */
   RowSheet.Piece function(String name, String parameters, List<String> statements) {
     boolean isCpp = api.cpp().isPresent();
-    String head = "static void %s(%s)".formatted(name, parameters.isEmpty() && !isCpp ? "void" : parameters);
+    String head =
+        "static void %s(%s)".formatted(name, parameters.isEmpty() && !isCpp ? "void" : parameters);
     return new RowSheet.Piece(
-        name, head + ";\n", head + (isCpp ? " {\n" : "\n{\n") + RowSheet.indented(statements) + "}\n");
+        name,
+        head + ";\n",
+        head + (isCpp ? " {\n" : "\n{\n") + RowSheet.indented(statements) + "}\n");
   }
 
   static List<String> block(String head, List<String> statements) {
-    if (statements.size() == 1 && head.length() + statements.getFirst().length() < RowSheet.WIDTH - 10) {
+    if (statements.size() == 1
+        && head.length() + statements.getFirst().length() < RowSheet.WIDTH - 10) {
       return List.of(head + " " + statements.getFirst());
     }
-    return Stream.of(Stream.of(head + " {"), statements.stream().map("    "::concat), Stream.of("}"))
+    return Stream.of(
+            Stream.of(head + " {"), statements.stream().map("    "::concat), Stream.of("}"))
         .flatMap(it -> it)
         .toList();
   }

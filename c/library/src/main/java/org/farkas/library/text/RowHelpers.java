@@ -34,7 +34,9 @@ public final class RowHelpers {
           Map.entry("KEEPING_MEMORY", "keeping_memory.c"));
 
   private static final Set<String> NAMES =
-      Stream.concat(RARE.stream().map(Map.Entry::getKey), CLexer.words(common(true) + "show_file").stream())
+      Stream.concat(
+              RARE.stream().map(Map.Entry::getKey),
+              CLexer.words(common(true) + "show_file").stream())
           .filter(it -> it.startsWith("show_"))
           .collect(Collectors.toSet());
 

@@ -57,7 +57,8 @@ public final class RowPrinter {
   private final Target target;
 
   /** What rows are printed from. The paths of the samples are in the order of their indexes. */
-  public record Source(LibraryApi api, Views views, List<Signature> signatures, List<String> samplePaths) {
+  public record Source(
+      LibraryApi api, Views views, List<Signature> signatures, List<String> samplePaths) {
     /** The calls of a row, as the record of a suite stores them. */
     public Scenario scenarioOf(Row row) {
       return new NamedSteps(api, samplePaths).of(row.steps());
@@ -77,7 +78,10 @@ public final class RowPrinter {
    * @param clashes whether it has other code under the name of a piece
    */
   public record Target(
-      boolean isInstalled, boolean checksLeaks, Predicate<String> isTaken, Predicate<RowSheet.Piece> clashes) {}
+      boolean isInstalled,
+      boolean checksLeaks,
+      Predicate<String> isTaken,
+      Predicate<RowSheet.Piece> clashes) {}
 
   private RowPrinter(Source source, Target target, Map<String, Integer> skipped) {
     this.api = source.api;
@@ -96,7 +100,11 @@ public final class RowPrinter {
       RowPrinter printer = new RowPrinter(source, target, skipped);
       List<RowSheet.Entry> entries = printer.entries(source, rows);
       List<String> clashing =
-          printer.pieces.all.stream().filter(target.clashes).map(it -> printer.pieces.stemOf(it.name())).distinct().toList();
+          printer.pieces.all.stream()
+              .filter(target.clashes)
+              .map(it -> printer.pieces.stemOf(it.name()))
+              .distinct()
+              .toList();
       if (clashing.isEmpty()) {
         return new RowSheet(printer.pieces.all, printer.tables(entries));
       }
@@ -107,7 +115,13 @@ public final class RowPrinter {
   private List<RowSheet.Entry> entries(Source source, List<Row> rows) {
     List<RowSheet.Entry> all = new ArrayList<>();
     BiConsumer<Row, String> add =
-        (row, call) -> all.add(new RowSheet.Entry(row, source.functionOf(row), wrapped(row, call), Optional.of(RowSheet.UNKNOWN)));
+        (row, call) ->
+            all.add(
+                new RowSheet.Entry(
+                    row,
+                    source.functionOf(row),
+                    wrapped(row, call),
+                    Optional.of(RowSheet.UNKNOWN)));
     Map<Optional<Fixture>, List<Row>> byFixture =
         rows.stream()
             .filter(it -> it.turns().isEmpty())
@@ -124,28 +138,42 @@ public final class RowPrinter {
     Body.group(withoutFixture, signatures).forEach(it -> write(it, Optional.empty(), source, add));
     for (Row loop : rows.stream().filter(it -> !it.turns().isEmpty()).toList()) {
       BodyText text = new BodyText(this, Body.group(loop.turns(), signatures).getFirst(), true);
-      add.accept(loop, "EACH_FAILED_ALLOCATION(%s())".formatted(function(source.functionOf(loop), "", text.after(0))));
+      add.accept(
+          loop,
+          "EACH_FAILED_ALLOCATION(%s())"
+              .formatted(function(source.functionOf(loop), "", text.after(0))));
     }
     return all;
   }
 
   private String wrapped(Row row, String call) {
-    String text = row.has(Row.Trait.KEEPS_BLOCKS) && target.checksLeaks ? "KEEPING_MEMORY(%s)".formatted(call) : call;
-    return row.has(Row.Trait.USES_FOLDER) && !target.isInstalled ? "IN_FOLDER(%s)".formatted(text) : text;
+    String text =
+        row.has(Row.Trait.KEEPS_BLOCKS) && target.checksLeaks
+            ? "KEEPING_MEMORY(%s)".formatted(call)
+            : call;
+    return row.has(Row.Trait.USES_FOLDER) && !target.isInstalled
+        ? "IN_FOLDER(%s)".formatted(text)
+        : text;
   }
 
-  private void write(Body body, Optional<Fixture> fixture, Source source, BiConsumer<Row, String> add) {
+  private void write(
+      Body body, Optional<Fixture> fixture, Source source, BiConsumer<Row, String> add) {
     BodyText text = new BodyText(this, body, false);
     int first = fixture.map(it -> it.steps().size()).orElse(0);
     List<String> statements = text.after(first);
     List<String> inline = new ArrayList<>();
-    for (Row each : body.rows().subList(0, fixture.isPresent() || statements.size() == 1 ? body.rows().size() : 0)) {
+    for (Row each :
+        body.rows()
+            .subList(0, fixture.isPresent() || statements.size() == 1 ? body.rows().size() : 0)) {
       inline(new BodyText(this, Body.of(each, signatures), false), fixture).ifPresent(inline::add);
     }
     int asCalls =
         CHARACTERS_PER_LINE * (statements.size() + 4)
-            + body.rows().stream().mapToInt(it -> CHARACTERS_PER_LINE / 2 + text.argumentsOf(it).length()).sum();
-    if (inline.size() == body.rows().size() && inline.stream().mapToInt(String::length).sum() <= asCalls) {
+            + body.rows().stream()
+                .mapToInt(it -> CHARACTERS_PER_LINE / 2 + text.argumentsOf(it).length())
+                .sum();
+    if (inline.size() == body.rows().size()
+        && inline.stream().mapToInt(String::length).sum() <= asCalls) {
       IntStream.range(0, inline.size()).forEach(i -> add.accept(body.rows().get(i), inline.get(i)));
       return;
     }
@@ -158,7 +186,10 @@ public final class RowPrinter {
     if (statements.size() == 1) {
       return List.of("%s(%s);".formatted(macro, withoutSemicolon(statements.getFirst())));
     }
-    return Stream.of(Stream.of(macro + "("), statements.stream().map("    "::concat), Stream.of(");")).flatMap(it -> it).toList();
+    return Stream.of(
+            Stream.of(macro + "("), statements.stream().map("    "::concat), Stream.of(");"))
+        .flatMap(it -> it)
+        .toList();
   }
 
   private static String withoutSemicolon(String statement) {
@@ -173,13 +204,17 @@ public final class RowPrinter {
       return Optional.of(calls).filter(it -> own.size() == 1 && it.matches("(?s)\\w+\\(.*\\)"));
     }
     String inner = calls.isEmpty() ? row.watchedView().orElse("(void)0") : calls;
-    return Optional.of("%s(%s)".formatted(macro(fixture.get(), row), inner)).filter(it -> it.length() <= MAX_INLINE);
+    return Optional.of("%s(%s)".formatted(macro(fixture.get(), row), inner))
+        .filter(it -> it.length() <= MAX_INLINE);
   }
 
   private String function(String function, String parameters, List<String> statements) {
     String stem = Identifiers.ofFunction(function);
     String shortened = api.cpp().isPresent() ? stem : stem.replaceFirst("^[^_]+_(?=[a-z])", "");
-    return pieces.named(List.of(parameters, statements), "call_" + shortened, it -> pieces.function(it, parameters, statements));
+    return pieces.named(
+        List.of(parameters, statements),
+        "call_" + shortened,
+        it -> pieces.function(it, parameters, statements));
   }
 
   /** Whether a step gives the library a fake, or the library has stubs that write to the log. */
@@ -187,9 +222,16 @@ public final class RowPrinter {
     ApiOperation operation = api.operations().get(step.operation());
     return api.fakes().stream().anyMatch(FakeFunction::isStub)
         || operation.cpp().filter(it -> it.form() instanceof CallForm.Lambda).isPresent()
-        || api.types().get(operation.result().type()).cpp().filter(it -> !it.definition().isEmpty()).isPresent()
+        || api.types()
+            .get(operation.result().type())
+            .cpp()
+            .filter(it -> !it.definition().isEmpty())
+            .isPresent()
         || IntStream.range(0, step.arguments().size())
-            .anyMatch(i -> operation.part(i).role() == ApiParameter.Role.CALLBACK && step.arguments().get(i).mode() == Argument.Mode.VALUE);
+            .anyMatch(
+                i ->
+                    operation.part(i).role() == ApiParameter.Role.CALLBACK
+                        && step.arguments().get(i).mode() == Argument.Mode.VALUE);
   }
 
   private String macro(Fixture fixture, BodyText user) {
@@ -205,7 +247,9 @@ public final class RowPrinter {
             new RowSheet.Piece(
                 name,
                 "",
-                ("#define %s(...) do {\n%s".formatted(name, RowSheet.indented(statements))).replace("\n", " \\\n") + "} while (0)\n"));
+                ("#define %s(...) do {\n%s".formatted(name, RowSheet.indented(statements)))
+                        .replace("\n", " \\\n")
+                    + "} while (0)\n"));
   }
 
   /** The rows of a function follow each other: first its successes, and then its errors. */
@@ -219,11 +263,14 @@ public final class RowPrinter {
                     .thenComparing(it -> it.call().replaceFirst("(?s)\\(.*", ""))
                     .thenComparing(it -> it.row().probe().failures() > 0))
             .toList();
-    Map<String, Long> counts = sorted.stream().collect(Collectors.groupingBy(RowSheet.Entry::function, Collectors.counting()));
+    Map<String, Long> counts =
+        sorted.stream()
+            .collect(Collectors.groupingBy(RowSheet.Entry::function, Collectors.counting()));
     SequencedMap<Object, List<RowSheet.Entry>> groups = new LinkedHashMap<>();
     String shared = "";
     for (RowSheet.Entry each : sorted) {
-      Object key = List.of(each.function(), each.row().tolerated(), each.row().has(Row.Trait.USES_FOLDER));
+      Object key =
+          List.of(each.function(), each.row().tolerated(), each.row().has(Row.Trait.USES_FOLDER));
       if (target.isInstalled) {
         boolean isFew = counts.getOrDefault(each.function(), 0L) < LEAST_ROWS;
         shared = !isFew ? "" : shared.isEmpty() ? each.function() : shared;
@@ -237,9 +284,13 @@ public final class RowPrinter {
     List<RowSheet.Table> tables = new ArrayList<>();
     for (List<RowSheet.Entry> group : groups.values()) {
       boolean isMixed = !group.getFirst().function().equals(group.getLast().function());
-      String stem = Identifiers.ofFunction(group.getFirst().function()) + (isMixed ? "_and_others" : "");
+      String stem =
+          Identifiers.ofFunction(group.getFirst().function()) + (isMixed ? "_and_others" : "");
       for (int from = 0; from < group.size(); from += MAX_ROWS) {
-        tables.add(new RowSheet.Table(freeId(stem, it -> target.isTaken.test("test_" + it) || !ids.add(it)), group.subList(from, Math.min(group.size(), from + MAX_ROWS))));
+        tables.add(
+            new RowSheet.Table(
+                freeId(stem, it -> target.isTaken.test("test_" + it) || !ids.add(it)),
+                group.subList(from, Math.min(group.size(), from + MAX_ROWS))));
       }
     }
     return tables;
@@ -247,6 +298,10 @@ public final class RowPrinter {
 
   /** The first name of a test that starts with a stem and is not taken. */
   public static String freeId(String stem, Predicate<String> isTaken) {
-    return IntStream.iterate(1, it -> it + 1).mapToObj(it -> it == 1 ? stem : stem + "_" + it).filter(isTaken.negate()).findFirst().orElseThrow();
+    return IntStream.iterate(1, it -> it + 1)
+        .mapToObj(it -> it == 1 ? stem : stem + "_" + it)
+        .filter(isTaken.negate())
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -73,10 +73,18 @@ public record RowSheet(List<Piece> pieces, List<Table> tables) {
       entries.stream()
           .flatMap(it -> it.row.tolerated().stream())
           .distinct()
-          .forEach(it -> all.add("farkas_tolerates(%s);".formatted(ValueText.string(LibraryCalls.asBytes(it)))));
+          .forEach(
+              it ->
+                  all.add(
+                      "farkas_tolerates(%s);"
+                          .formatted(ValueText.string(LibraryCalls.asBytes(it)))));
       int shortest = entries.stream().mapToInt(it -> it.call.length()).min().orElse(0);
       int column =
-          entries.stream().mapToInt(it -> it.call.length()).filter(it -> it <= shortest + MAX_PADDING).max().orElse(0);
+          entries.stream()
+              .mapToInt(it -> it.call.length())
+              .filter(it -> it <= shortest + MAX_PADDING)
+              .max()
+              .orElse(0);
       entries.forEach(it -> all.add(line(it, column)));
       return all;
     }
@@ -88,8 +96,10 @@ public record RowSheet(List<Piece> pieces, List<Table> tables) {
     }
     String start = "ROW(%s,".formatted(entry.call);
     String expected = literal(entry.expected.get());
-    int room = WIDTH - "    );".length() - expected.length() - (start.length() - start.lastIndexOf('\n'));
-    String gap = room < 0 ? "\n        " : " ".repeat(1 + Math.clamp(column - entry.call.length(), 0, room));
+    int room =
+        WIDTH - "    );".length() - expected.length() - (start.length() - start.lastIndexOf('\n'));
+    String gap =
+        room < 0 ? "\n        " : " ".repeat(1 + Math.clamp(column - entry.call.length(), 0, room));
     return start + gap + expected + ");";
   }
 
@@ -97,7 +107,8 @@ public record RowSheet(List<Piece> pieces, List<Table> tables) {
   public static String literal(String text) {
     List<String> lines = new ArrayList<>(List.of(""));
     for (String word : text.split("(?<= )|(?<=[^ ]{%d})(?=\\n)".formatted(MAX_PADDING), -1)) {
-      boolean fits = lines.getLast().isEmpty() || quoted(lines.getLast() + word).length() <= WIDTH - 10;
+      boolean fits =
+          lines.getLast().isEmpty() || quoted(lines.getLast() + word).length() <= WIDTH - 10;
       lines.add(fits ? lines.removeLast() + word : word);
     }
     return lines.stream().map(RowSheet::quoted).collect(Collectors.joining("\n        "));
@@ -119,7 +130,13 @@ public record RowSheet(List<Piece> pieces, List<Table> tables) {
 
   /** The same with each row changed, or left out. The function gets the rows in their order. */
   public RowSheet map(Function<Entry, Optional<Entry>> change) {
-    return with(tables.stream().map(it -> it.with(it.entries.stream().flatMap(each -> change.apply(each).stream()).toList())).toList());
+    return with(
+        tables.stream()
+            .map(
+                it ->
+                    it.with(
+                        it.entries.stream().flatMap(each -> change.apply(each).stream()).toList()))
+            .toList());
   }
 
   /** The pieces that its rows need, each after those that it needs if they do not need it too. */
@@ -129,7 +146,9 @@ public record RowSheet(List<Piece> pieces, List<Table> tables) {
     Set<Piece> used = new HashSet<>();
     for (int count = -1; count < used.size(); ) {
       count = used.size();
-      pieces.stream().filter(it -> words.contains(it.name) && used.add(it)).forEach(it -> words.addAll(CLexer.words(it.text)));
+      pieces.stream()
+          .filter(it -> words.contains(it.name) && used.add(it))
+          .forEach(it -> words.addAll(CLexer.words(it.text)));
     }
     List<Piece> all = new ArrayList<>();
     Set<String> earlier = new HashSet<>();

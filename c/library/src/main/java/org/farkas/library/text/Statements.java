@@ -42,13 +42,16 @@ public abstract sealed class Statements permits CStatements, CppStatements {
   }
 
   static Statements of(LibraryApi api, Scenario scenario) {
-    return api.cpp().isPresent() ? new CppStatements(api, scenario) : new CStatements(api, scenario);
+    return api.cpp().isPresent()
+        ? new CppStatements(api, scenario)
+        : new CStatements(api, scenario);
   }
 
   /** Statements that make some calls, and show nothing. */
   public static List<String> of(LibraryApi api, LibraryCalls calls) {
     Statements writer = of(api, calls.scenario());
-    List<String> all = new ArrayList<>(calls.usesFolder() ? List.of("farkas_use_folder();") : List.of());
+    List<String> all =
+        new ArrayList<>(calls.usesFolder() ? List.of("farkas_use_folder();") : List.of());
     for (Scenario.Operation step : calls.scenario().operations()) {
       Code code = writer.next(step);
       all.addAll(code.before);
@@ -88,7 +91,9 @@ public abstract sealed class Statements permits CStatements, CppStatements {
   final List<String> declareCopy(String name, ApiParameter parameter, DataParameter data) {
     if (parameter.role() == ApiParameter.Role.STREAM) {
       closings.add("fclose(" + name + ");");
-      return List.of("FILE *%s = farkas_open_memory(%s, %s, \"r\");".formatted(name, data.copy(), data.size()));
+      return List.of(
+          "FILE *%s = farkas_open_memory(%s, %s, \"r\");"
+              .formatted(name, data.copy(), data.size()));
     }
     CType element = parameter.pointee().voidAsBytes();
     String cast = api.cpp().isPresent() ? "(%s)".formatted(api.declare(element, "*")) : "";

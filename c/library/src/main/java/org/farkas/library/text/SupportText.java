@@ -100,14 +100,20 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
         RowHelpers.part("check.c")
             .replace("RESETS", String.join("\n    ", resets()))
             .replace("!CHECKS_LEAKS", checksLeaks ? "0" : "1");
-    return RowHelpers.withoutInline(RowHelpers.common(false)) + forCalls(words) + check + rare + sheet.support();
+    return RowHelpers.withoutInline(RowHelpers.common(false))
+        + forCalls(words)
+        + check
+        + rare
+        + sheet.support();
   }
 
   /** The definitions for statements with some words. */
   public String forCalls(Set<String> words) {
     boolean readsSamples = words.contains("farkas_read_sample");
     boolean checksFiles = words.contains("show_file");
-    return part("items", api.has(Role.ANY) || !api.fakes().isEmpty() || words.contains("farkas_item_number"))
+    return part(
+            "items",
+            api.has(Role.ANY) || !api.fakes().isEmpty() || words.contains("farkas_item_number"))
         + part("allocations", api.operation("farkas_fail_allocation").isPresent())
         + part("streams", api.has(Role.STREAM))
         + shared(false, words::contains)

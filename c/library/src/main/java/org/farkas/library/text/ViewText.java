@@ -43,9 +43,15 @@ final class ViewText {
       case NUMBER -> number(form, value);
       case REAL -> "show_real(%s)".formatted(value);
       case TEXT -> "show_text(%s)".formatted(value);
-      case CHARS -> "show_%s(%2$s, sizeof %2$s)".formatted(form.isSigned() ? "chars" : "buffer", value);
+      case CHARS ->
+          "show_%s(%2$s, sizeof %2$s)".formatted(form.isSigned() ? "chars" : "buffer", value);
       case ITEM -> "show_item(%s)".formatted(value);
-      case OBJECT, INLINE -> object(form.view(), value, form.byValue(), form.type() instanceof CType.Pointer it && it.pointeeConst());
+      case OBJECT, INLINE ->
+          object(
+              form.view(),
+              value,
+              form.byValue(),
+              form.type() instanceof CType.Pointer it && it.pointeeConst());
       case BYTES, RANGE, PRESENCE -> "show_set(%s)".formatted(value);
     };
   }
@@ -57,7 +63,8 @@ final class ViewText {
     boolean isEnumeration = form.type() instanceof CType.Enumeration;
     String type = isEnumeration ? api.declare(form.type(), "") : "long";
     if (form.names().isEmpty() || form.names().size() > MAX_NAMES || !type.matches("[\\w :]+")) {
-      return "show_int(%s)".formatted(isCpp && isEnumeration ? "(long long)(" + value + ")" : value);
+      return "show_int(%s)"
+          .formatted(isCpp && isEnumeration ? "(long long)(" + value + ")" : value);
     }
     List<String> arguments = new ArrayList<>(List.of(type, "value"));
     form.names().forEach(it -> arguments.add(it.name()));
@@ -65,7 +72,9 @@ final class ViewText {
         pieces.named(
             form.names(),
             "show_" + (isEnumeration ? Identifiers.ofObject(type) : "status"),
-            it -> pieces.function(it, type + " value", List.of(RowSheet.wrapped("SHOW_NAME(", arguments, ");"))));
+            it ->
+                pieces.function(
+                    it, type + " value", List.of(RowSheet.wrapped("SHOW_NAME(", arguments, ");"))));
     return name + "(" + value + ")";
   }
 
@@ -84,10 +93,13 @@ final class ViewText {
     }
     String name = function(index);
     if (isCpp) {
-      return isObject ? "%s(%s)".formatted(name, value) : "show_pointer(%s, %s)".formatted(name, value);
+      return isObject
+          ? "%s(%s)".formatted(name, value)
+          : "show_pointer(%s, %s)".formatted(name, value);
     }
     Views.View view = views.get(index);
-    String cast = isConstant && !isConstant(view) ? "(%s)".formatted(api.declare(view.type(), "*")) : "";
+    String cast =
+        isConstant && !isConstant(view) ? "(%s)".formatted(api.declare(view.type(), "*")) : "";
     return "%s(%s)".formatted(name, view.byValue() ? value : cast + (isObject ? "&" : "") + value);
   }
 
@@ -97,7 +109,10 @@ final class ViewText {
       return "show_value(%s)".formatted(value);
     }
     boolean isView = views.get(index).type().spelling().equals("std::string_view");
-    String operand = text.equals("$0") || value.matches("[\\w.>-]+(\\([\\w, ]*\\))?") ? value : "(" + value + ")";
+    String operand =
+        text.equals("$0") || value.matches("[\\w.>-]+(\\([\\w, ]*\\))?")
+            ? value
+            : "(" + value + ")";
     return "show_text(%s)".formatted((isView ? "std::string($0)" : text).replace("$0", operand));
   }
 
@@ -107,7 +122,10 @@ final class ViewText {
         .filter(it -> it.kind() == ViewPart.Kind.GETTER)
         .allMatch(
             it ->
-                api.operations().get(it.operation()).part(it.inputs().indexOf(new ViewPart.Input(Source.SUBJECT, 0))).isConstant());
+                api.operations()
+                    .get(it.operation())
+                    .part(it.inputs().indexOf(new ViewPart.Input(Source.SUBJECT, 0)))
+                    .isConstant());
   }
 
   private String function(int index) {
@@ -119,9 +137,14 @@ final class ViewText {
             ? "const %s &it".formatted(CppSupport.declarable(type))
             : view.byValue()
                 ? api.declare(view.type(), "it")
-                : (isConstant(view) && api.declare(view.type(), "*").startsWith(type) ? "const " : "") + api.declare(view.type(), "*it");
+                : (isConstant(view) && api.declare(view.type(), "*").startsWith(type)
+                        ? "const "
+                        : "")
+                    + api.declare(view.type(), "*it");
     return pieces.named(
-        index, "show_" + Identifiers.ofObject(type) + variant, name -> pieces.function(name, parameter, statements(index)));
+        index,
+        "show_" + Identifiers.ofObject(type) + variant,
+        name -> pieces.function(name, parameter, statements(index)));
   }
 
   private List<String> statements(int index) {
@@ -131,8 +154,11 @@ final class ViewText {
     }
     List<String> all = new ArrayList<>();
     ViewPart first = view.parts().getFirst();
-    if (view.parts().size() == 1 && first.isSingle() && first.form().kind().compareTo(Form.Kind.REAL) > 0) {
-      all.addAll(isCpp || view.byValue() ? List.of() : List.of("if (!it) { show_set(it); return; }"));
+    if (view.parts().size() == 1
+        && first.isSingle()
+        && first.form().kind().compareTo(Form.Kind.REAL) > 0) {
+      all.addAll(
+          isCpp || view.byValue() ? List.of() : List.of("if (!it) { show_set(it); return; }"));
       all.addAll(single(view, first, ""));
       return all;
     } else if (!isCpp && view.parts().stream().anyMatch(ViewText::loops)) {
@@ -146,7 +172,8 @@ final class ViewText {
 
   private static boolean loops(ViewPart part) {
     return !part.isSingle()
-        && (part.kind().compareTo(ViewPart.Kind.IF) < 0 || part.parts().stream().anyMatch(ViewText::loops));
+        && (part.kind().compareTo(ViewPart.Kind.IF) < 0
+            || part.parts().stream().anyMatch(ViewText::loops));
   }
 
   private List<String> part(Views.View view, ViewPart part, boolean withLabel) {
@@ -159,7 +186,9 @@ final class ViewText {
     for (ViewPart each : inner) {
       if (each.isKey()) {
         body.add("const char *key = %s;".formatted(expression(view, each)));
-        body.add("if (!key) %s;".formatted(part.kind() == ViewPart.Kind.UNTIL_NULL ? "break" : "continue"));
+        body.add(
+            "if (!key) %s;"
+                .formatted(part.kind() == ViewPart.Kind.UNTIL_NULL ? "break" : "continue"));
         body.add("show_text(key);");
       } else {
         body.addAll(
@@ -172,11 +201,17 @@ final class ViewText {
     String comma = ", row_put(',')";
     return Pieces.block(
         switch (part.kind()) {
-          case COUNTED -> loop.formatted("i < " + (part.parts().getFirst().form().isSigned() ? "" : "(long)") + first, comma);
+          case COUNTED ->
+              loop.formatted(
+                  "i < " + (part.parts().getFirst().form().isSigned() ? "" : "(long)") + first,
+                  comma);
           case FIXED -> loop.formatted("i < " + part.count(), comma);
           case SPARSE -> loop.formatted("i < " + part.count(), "");
           case UNTIL_NULL -> loop.formatted(inner.getFirst().isKey() ? "" : first, comma);
-          case EQUALS -> part.label().isEmpty() ? "if (!%s)".formatted(first) : "if (%s == %s)".formatted(first, part.label());
+          case EQUALS ->
+              part.label().isEmpty()
+                  ? "if (!%s)".formatted(first)
+                  : "if (%s == %s)".formatted(first, part.label());
           default -> "if (%s)".formatted(first);
         },
         body);
@@ -199,7 +234,10 @@ final class ViewText {
     String call =
         form.other()
             .map(it -> member(view, it))
-            .map(it -> "show_bytes(%s, %s)".formatted(shown, form.kind() == Form.Kind.RANGE ? it + " - " + shown : it))
+            .map(
+                it ->
+                    "show_bytes(%s, %s)"
+                        .formatted(shown, form.kind() == Form.Kind.RANGE ? it + " - " + shown : it))
             .orElseGet(() -> show(form, shown));
     List<String> all = new ArrayList<>(before);
     all.add(macro.isEmpty() ? call + ";" : "%s(\"%s\", %s);".formatted(macro, part.label(), call));
@@ -216,7 +254,9 @@ final class ViewText {
     String joined = "{ " + String.join(" ", all) + " }";
     return joined.length() < RowSheet.WIDTH + 20
         ? List.of(joined)
-        : Stream.of(Stream.of("{"), all.stream().map("    "::concat), Stream.of("}")).flatMap(it -> it).toList();
+        : Stream.of(Stream.of("{"), all.stream().map("    "::concat), Stream.of("}"))
+            .flatMap(it -> it)
+            .toList();
   }
 
   private String member(Views.View view, CType.Field member) {
@@ -225,24 +265,31 @@ final class ViewText {
 
   private String expression(Views.View view, ViewPart part) {
     if (part.kind() != ViewPart.Kind.GETTER) {
-      return part.member().map(it -> member(view, it)).orElse("") + (part.kind() == ViewPart.Kind.MEMBER ? "" : part.label().isEmpty() ? "[i]" : "[0]");
+      return part.member().map(it -> member(view, it)).orElse("")
+          + (part.kind() == ViewPart.Kind.MEMBER ? "" : part.label().isEmpty() ? "[i]" : "[0]");
     }
     ApiOperation getter = api.operations().get(part.operation());
     List<String> arguments =
-        IntStream.range(0, part.inputs().size()).mapToObj(i -> argument(view, getter, i, part.inputs().get(i))).toList();
+        IntStream.range(0, part.inputs().size())
+            .mapToObj(i -> argument(view, getter, i, part.inputs().get(i)))
+            .toList();
     return getter
         .cpp()
         .map(it -> it.form().text(arguments.stream().map(CallForm.Operand::new).toList()))
         .orElseGet(() -> getter.name() + "(" + String.join(", ", arguments) + ")");
   }
 
-  private String argument(Views.View view, ApiOperation getter, int position, ViewPart.Input input) {
+  private String argument(
+      Views.View view, ApiOperation getter, int position, ViewPart.Input input) {
     ApiParameter parameter = getter.part(position);
     boolean isExact = getter.cpp().filter(CppInterface.Call::overloaded).isPresent();
     String type = parameter.cpp().map(CppInterface.Value::spelling).orElse("");
     return switch (input.kind()) {
       case SUBJECT -> {
-        String object = isCpp && parameter.type() != view.poolType() ? CppLiterals.cast("const " + type + " &", "it") : "it";
+        String object =
+            isCpp && parameter.type() != view.poolType()
+                ? CppLiterals.cast("const " + type + " &", "it")
+                : "it";
         yield parameter.passes(CppInterface.Passing.POINTER) ? "&" + object : object;
       }
       case INDEX -> isExact ? CppLiterals.cast(type, "i") : "i";

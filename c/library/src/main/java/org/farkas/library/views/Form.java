@@ -61,15 +61,24 @@ public record Form(
             ? it.constants()
             : type instanceof CType.Int it && it.signed() ? others : List.of();
     return new Form(
-        type.isInteger() ? Kind.NUMBER : Kind.REAL, type, type.sizeBytes(), NONE, false, NONE, Optional.empty(), names);
+        type.isInteger() ? Kind.NUMBER : Kind.REAL,
+        type,
+        type.sizeBytes(),
+        NONE,
+        false,
+        NONE,
+        Optional.empty(),
+        names);
   }
 
   public static Form ofObject(CType type, int view, boolean byValue) {
-    return new Form(Kind.OBJECT, type, Long.BYTES, view, byValue, NONE, Optional.empty(), List.of());
+    return new Form(
+        Kind.OBJECT, type, Long.BYTES, view, byValue, NONE, Optional.empty(), List.of());
   }
 
   static Form inline(CType type, int view) {
-    return new Form(Kind.INLINE, type, type.sizeBytes(), view, true, NONE, Optional.empty(), List.of());
+    return new Form(
+        Kind.INLINE, type, type.sizeBytes(), view, true, NONE, Optional.empty(), List.of());
   }
 
   /** The search holds a result in a word, whatever its type is. */

@@ -35,8 +35,10 @@ final class Getters {
 
   private static final int ITEMS = 8;
 
-  private static final Pattern INDEX = Pattern.compile("(?i)[ikn]|\\d+|.*(idx|index)|pos|position|nth|at");
-  private static final Pattern COUNT = Pattern.compile("(?i).*(size|count|len|length|num.*|elem.*|s)");
+  private static final Pattern INDEX =
+      Pattern.compile("(?i)[ikn]|\\d+|.*(idx|index)|pos|position|nth|at");
+  private static final Pattern COUNT =
+      Pattern.compile("(?i).*(size|count|len|length|num.*|elem.*|s)");
 
   private final LibraryApi api;
   private final MemberViews members;
@@ -59,14 +61,20 @@ final class Getters {
     this.views = members.views;
     this.learnt = learnt;
     this.type = type;
-    List<Integer> all = IntStream.range(0, api.operations().size()).filter(this::mayObserve).boxed().toList();
+    List<Integer> all =
+        IntStream.range(0, api.operations().size()).filter(this::mayObserve).boxed().toList();
     String own = api.declare(api.types().get(type).type(), "").toLowerCase(Locale.ROOT);
-    UnaryOperator<String> common = labels(all.stream().map(it -> api.operations().get(it).name()).toList());
+    UnaryOperator<String> common =
+        labels(all.stream().map(it -> api.operations().get(it).name()).toList());
     UnaryOperator<String> labels =
         name -> {
           String label = common.apply(name);
           String start = label.substring(0, label.indexOf('_') + 1);
-          return start.length() > 3 && own.contains(start.toLowerCase(Locale.ROOT)) && !label.matches(".*_(at|in|)") ? label.substring(start.length()) : label;
+          return start.length() > 3
+                  && own.contains(start.toLowerCase(Locale.ROOT))
+                  && !label.matches(".*_(at|in|)")
+              ? label.substring(start.length())
+              : label;
         };
     List<List<ViewPart>> withIndex = new ArrayList<>();
     for (int each : all) {
@@ -106,23 +114,30 @@ final class Getters {
                 operation.part(subject).isConstant()
                     && it.result().passing() != CppInterface.Passing.CONSTRUCTION
                     && !it.allocates()
-                    && !it.simpleName().matches("c?r?begin|data|c_str|clone|operator(?!<<|\\[| bool).*")
-                    && (it.form() instanceof CallForm.Range ? it.simpleName().matches("c?end") : !it.simpleName().matches("c?r?end")))
+                    && !it.simpleName()
+                        .matches("c?r?begin|data|c_str|clone|operator(?!<<|\\[| bool).*")
+                    && (it.form() instanceof CallForm.Range
+                        ? it.simpleName().matches("c?end")
+                        : !it.simpleName().matches("c?r?end")))
         .orElse(learnt.pure.contains(index) && !operation.part(subject).isByValue());
   }
 
   /** The name of a class or a prefix says nothing about a getter. */
   private static String lastWords(String name) {
-    return name.replaceFirst("^.*::|^.*_(?=[^_]+_[^_]+$)", "").replaceFirst("^(hash_?|memory_)(?=.)", "");
+    return name.replaceFirst("^.*::|^.*_(?=[^_]+_[^_]+$)", "")
+        .replaceFirst("^(hash_?|memory_)(?=.)", "");
   }
 
   /** A label is the name of a getter without what all of them start with. */
   private static UnaryOperator<String> labels(List<String> names) {
     return name -> {
       String rest = name.replaceFirst("^.*::(?=\\w+$|operator)", "");
-      for (int end = name.indexOf('_'); end > 0 && !name.contains("::"); end = name.indexOf('_', end + 1)) {
+      for (int end = name.indexOf('_');
+          end > 0 && !name.contains("::");
+          end = name.indexOf('_', end + 1)) {
         String prefix = name.substring(0, end + 1);
-        if (2 * names.stream().filter(it -> it.startsWith(prefix)).count() > names.size() && end + 1 < name.length()) {
+        if (2 * names.stream().filter(it -> it.startsWith(prefix)).count() > names.size()
+            && end + 1 < name.length()) {
           rest = name.substring(end + 1);
         }
       }
@@ -141,15 +156,21 @@ final class Getters {
       List<Input> choices = inputsOf(operation, i);
       lists =
           lists.stream()
-              .flatMap(list -> choices.stream().map(it -> Stream.concat(list.stream(), Stream.of(it)).toList()))
+              .flatMap(
+                  list ->
+                      choices.stream()
+                          .map(it -> Stream.concat(list.stream(), Stream.of(it)).toList()))
               .limit(MAX_FLAGS)
               .toList();
     }
     List<ViewPart> all = new ArrayList<>();
     for (List<Input> inputs : lists) {
       int[] outputs = positions(inputs, Set.of(Source.OUTPUT, Source.FRESH));
-      if (outputs.length <= 1 && positions(inputs, Set.of(Source.INDEX, Source.INDEXED_ITEM, Source.KEY)).length <= 1) {
-        (outputs.length == 0 ? resultForms(index) : outputForms(operation.part(outputs[0]), inputs.get(outputs[0])))
+      if (outputs.length <= 1
+          && positions(inputs, Set.of(Source.INDEX, Source.INDEXED_ITEM, Source.KEY)).length <= 1) {
+        (outputs.length == 0
+                ? resultForms(index)
+                : outputForms(operation.part(outputs[0]), inputs.get(outputs[0])))
             .forEach(it -> all.add(ViewPart.ofGetter(label, index, it, inputs)));
       }
     }
@@ -157,7 +178,9 @@ final class Getters {
   }
 
   private static int[] positions(List<Input> inputs, Set<Source> kinds) {
-    return IntStream.range(0, inputs.size()).filter(i -> kinds.contains(inputs.get(i).kind())).toArray();
+    return IntStream.range(0, inputs.size())
+        .filter(i -> kinds.contains(inputs.get(i).kind()))
+        .toArray();
   }
 
   /** None if a view cannot give such an argument. */
@@ -174,19 +197,28 @@ final class Getters {
               ? only.apply(Source.INDEX)
               : Stream.concat(
                       Stream.of(0L).filter(_ -> parameter.domain() != Domain.CLOSED),
-                      parameter.choices().stream().map(CType.EnumConstant::value).limit(parameter.domain() == Domain.CLOSED ? 1 : MAX_FLAGS))
+                      parameter.choices().stream()
+                          .map(CType.EnumConstant::value)
+                          .limit(parameter.domain() == Domain.CLOSED ? 1 : MAX_FLAGS))
                   .map(it -> new Input(Source.CONSTANT, it))
                   .toList();
       case LENGTH ->
-          operation.part(parameter.partner()).isConstant() ? List.of() : List.of(new Input(Source.CONSTANT, ViewPart.OUTPUT_BYTES));
+          operation.part(parameter.partner()).isConstant()
+              ? List.of()
+              : List.of(new Input(Source.CONSTANT, ViewPart.OUTPUT_BYTES));
       case ANY -> api.cpp().isEmpty() ? only.apply(Source.INDEXED_ITEM) : List.of();
       case DATA ->
           isOutput && parameter.pointee().voidAsBytes().isByte() && parameter.partner() >= 0
               ? only.apply(Source.OUTPUT)
-              : parameter.isConstant() && parameter.pointee().isChar() ? only.apply(Source.KEY) : List.of();
-      case CELL, VARIABLE -> api.cpp().isEmpty() && parameter.partner() < 0 ? only.apply(Source.OUTPUT) : List.of();
+              : parameter.isConstant() && parameter.pointee().isChar()
+                  ? only.apply(Source.KEY)
+                  : List.of();
+      case CELL, VARIABLE ->
+          api.cpp().isEmpty() && parameter.partner() < 0 ? only.apply(Source.OUTPUT) : List.of();
       case OBJECT ->
-          isOutput && !api.types().get(parameter.type()).isState() && api.sizeOf(api.types().get(parameter.type())) > 0
+          isOutput
+                  && !api.types().get(parameter.type()).isState()
+                  && api.sizeOf(api.types().get(parameter.type())) > 0
               ? only.apply(Source.OUTPUT)
               : freshStream(parameter);
       case NOTHING, REAL, END, CALLBACK, STREAM -> List.of();
@@ -206,10 +238,12 @@ final class Getters {
     ApiOperation operation = api.operations().get(index);
     ApiParameter result = operation.result();
     Form form = views.resultOf(index).asResult();
-    if (result.role() == Role.NOTHING || (result.type() == type && result.isByValue() && api.cpp().isPresent())) {
+    if (result.role() == Role.NOTHING
+        || (result.type() == type && result.isByValue() && api.cpp().isPresent())) {
       return List.of();
     } else if (views.ofResult(index) != Form.NONE && members.mayOwn(form.view())) {
-      // Without evidence, freeing is the safer guess: a fault only mutes a view, and a leak loses the row.
+      // Without evidence, freeing is the safer guess: a fault only mutes a view, and a leak loses
+      // the row.
       return Stream.concat(releases(Form.NONE).boxed(), Stream.of(Form.NONE))
           .map(it -> Form.ofObject(form.type(), members.ofResult(operation, it), true))
           .toList();
@@ -222,7 +256,11 @@ final class Getters {
       return List.of(views.resultOf((int) input.value()));
     }
     return switch (output.role()) {
-      case DATA -> List.of(Form.of(Form.Kind.CHARS, new CType.Array(output.pointee().voidAsBytes(), ViewPart.OUTPUT_BYTES)));
+      case DATA ->
+          List.of(
+              Form.of(
+                  Form.Kind.CHARS,
+                  new CType.Array(output.pointee().voidAsBytes(), ViewPart.OUTPUT_BYTES)));
       case OBJECT -> List.of(Form.inline(output.pointee(), views.ofType(output.type())));
       default -> withReleases(views.formOf(output, output.pointee()), output);
     };
@@ -236,7 +274,9 @@ final class Getters {
             && !value.isConstant()
             && value.type() != type
             && api.cpp().isEmpty();
-    return Stream.concat(Stream.of(form), releases(value.type()).filter(_ -> mayOwn).mapToObj(form::releasedBy)).toList();
+    return Stream.concat(
+            Stream.of(form), releases(value.type()).filter(_ -> mayOwn).mapToObj(form::releasedBy))
+        .toList();
   }
 
   /** The library's own destructors for a type come before {@code free}. */
@@ -244,16 +284,25 @@ final class Getters {
     return learnt.destructors.stream()
         .filter(it -> api.operations().get(it).purpose() == Purpose.CALL)
         .filter(it -> api.operations().get(it).part(0).role() != Role.VARIABLE)
-        .filter(it -> api.operations().get(it).part(0).type() == target || api.operations().get(it).part(0).role() == Role.ANY)
-        .collect(Collectors.collectingAndThen(Collectors.toList(), own -> IntStream.concat(own.stream().mapToInt(it -> it), free())));
+        .filter(
+            it ->
+                api.operations().get(it).part(0).type() == target
+                    || api.operations().get(it).part(0).role() == Role.ANY)
+        .collect(
+            Collectors.collectingAndThen(
+                Collectors.toList(),
+                own -> IntStream.concat(own.stream().mapToInt(it -> it), free())));
   }
 
   private IntStream free() {
-    return IntStream.range(0, api.operations().size()).filter(i -> api.operations().get(i).purpose() == Purpose.FREE).limit(1);
+    return IntStream.range(0, api.operations().size())
+        .filter(i -> api.operations().get(i).purpose() == Purpose.FREE)
+        .limit(1);
   }
 
   private Stream<ViewPart> counts() {
-    return Stream.concat(plain.stream().map(List::getFirst), views.get(views.ofType(type)).parts().stream())
+    return Stream.concat(
+            plain.stream().map(List::getFirst), views.get(views.ofType(type)).parts().stream())
         .filter(it -> it.isSingle() && !it.takes(Source.OUTPUT))
         .filter(it -> it.form().type() instanceof CType.Int number && !number.isBool())
         .filter(it -> COUNT.matcher(it.label()).matches());
@@ -265,13 +314,26 @@ final class Getters {
     if (first.takes(Source.INDEXED_ITEM)) {
       return List.of(ViewPart.around(ViewPart.Kind.SPARSE, ITEMS, List.of(first)));
     }
-    String name = api.operations().get(first.operation()).part(positions(first.inputs(), Set.of(Source.INDEX))[0]).name();
+    String name =
+        api.operations()
+            .get(first.operation())
+            .part(positions(first.inputs(), Set.of(Source.INDEX))[0])
+            .name();
     boolean isIndex = INDEX.matcher(name).matches();
     List<ViewPart> all = new ArrayList<>();
     counts()
-        .filter(it -> isIndex || it.label().toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT)))
-        .forEach(count -> forms.forEach(it -> all.add(ViewPart.around(ViewPart.Kind.COUNTED, 0, List.of(count, it)))));
-    if (isIndex && first.form().type() instanceof CType.Pointer && !first.form().byValue() && !first.takes(Source.OUTPUT)) {
+        .filter(
+            it ->
+                isIndex
+                    || it.label().toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT)))
+        .forEach(
+            count ->
+                forms.forEach(
+                    it -> all.add(ViewPart.around(ViewPart.Kind.COUNTED, 0, List.of(count, it)))));
+    if (isIndex
+        && first.form().type() instanceof CType.Pointer
+        && !first.form().byValue()
+        && !first.takes(Source.OUTPUT)) {
       all.add(ViewPart.around(ViewPart.Kind.UNTIL_NULL, 0, List.of(first)));
     }
     if (isIndex && api.cpp().isEmpty()) {
@@ -283,7 +345,13 @@ final class Getters {
   /** The parts of a type of the C++ standard library, which need no trial. */
   List<ViewPart> ofStandardType() {
     Map<String, ViewPart> byName = new LinkedHashMap<>();
-    plain.stream().map(List::getFirst).filter(it -> !it.takes(Source.FRESH)).forEach(it -> byName.put(byName.containsKey(it.label()) ? it.label() + byName.size() : it.label(), it));
+    plain.stream()
+        .map(List::getFirst)
+        .filter(it -> !it.takes(Source.FRESH))
+        .forEach(
+            it ->
+                byName.put(
+                    byName.containsKey(it.label()) ? it.label() + byName.size() : it.label(), it));
     if (!indexed.isEmpty()) {
       List<ViewPart> loop = new ArrayList<>(indexed.getFirst().getFirst().parts().subList(0, 1));
       indexed.forEach(it -> loop.add(it.getFirst().parts().getLast()));
@@ -299,6 +367,9 @@ final class Getters {
                 it.label().equals("error")
                     ? ViewPart.around(ViewPart.Kind.EQUALS, 0, List.of(test, it.labelled("")))
                     : ViewPart.around(ViewPart.Kind.IF, 0, List.of(test, it.labelled(""))))
-        .collect(Collectors.collectingAndThen(Collectors.toList(), it -> Stream.concat(Stream.of(test.labelled("ok")), it.stream()).toList()));
+        .collect(
+            Collectors.collectingAndThen(
+                Collectors.toList(),
+                it -> Stream.concat(Stream.of(test.labelled("ok")), it.stream()).toList()));
   }
 }

@@ -39,7 +39,8 @@ public final class MemberViews {
 
   /** What it shows changes with a harmless refactoring. */
   static final Pattern BOOKKEEPING =
-      Pattern.compile("(?i).*(capacity|alloc|refc|refs|use_count|hash|max_size|bucket|memory|mem_|sizeof).*");
+      Pattern.compile(
+          "(?i).*(capacity|alloc|refc|refs|use_count|hash|max_size|bucket|memory|mem_|sizeof).*");
 
   final Views views;
   private final LibraryApi api;
@@ -68,7 +69,8 @@ public final class MemberViews {
       PoolType type = api.types().get(view.poolType());
       List<ViewPart> parts = partsOf(view.type(), it -> isVisible(type, it), "");
       parts.stream().filter(MemberViews::isSafe).forEach(view.parts()::add);
-      doubtful.put(views.ofType(view.poolType()), parts.stream().filter(it -> !isSafe(it)).toList());
+      doubtful.put(
+          views.ofType(view.poolType()), parts.stream().filter(it -> !isSafe(it)).toList());
     }
     for (int i = 0; i < api.operations().size(); i++) {
       if (api.operations().get(i).result().declared() instanceof CType.Record) {
@@ -86,7 +88,8 @@ public final class MemberViews {
   }
 
   private static boolean isSafe(ViewPart part) {
-    return part.singles().allMatch(it -> it.form().view() == Form.NONE && it.form().kind() != Form.Kind.ITEM);
+    return part.singles()
+        .allMatch(it -> it.form().view() == Form.NONE && it.form().kind() != Form.Kind.ITEM);
   }
 
   private boolean isVisible(PoolType type, CType.Field member) {
@@ -110,7 +113,10 @@ public final class MemberViews {
     CType.Record type = (CType.Record) operation.result().declared();
     Set<String> named = membersOfFunction.apply(operation.name());
     List<CType.Field> written =
-        unionsOf(type).flatMap(it -> alternatives(it).stream()).filter(it -> named.contains(simple(it))).toList();
+        unionsOf(type)
+            .flatMap(it -> alternatives(it).stream())
+            .filter(it -> named.contains(simple(it)))
+            .toList();
     String variant = written.size() == 1 ? written.getFirst().name() : "";
     List<Object> key = List.of(key(type), variant, release);
     if (!known.containsKey(key)) {
@@ -120,10 +126,12 @@ public final class MemberViews {
       parts.replaceAll(
           it ->
               it.label().equals(variant) && it.isSingle()
-                  ? ViewPart.ofMember(it.kind(), it.member().orElseThrow(), it.form().releasedBy(release))
+                  ? ViewPart.ofMember(
+                          it.kind(), it.member().orElseThrow(), it.form().releasedBy(release))
                       .labelled(simple(it.member().orElseThrow()))
                   : it);
-      known.put(key, views.add(new Views.View(type, operation.result().type(), true, variant, parts)));
+      known.put(
+          key, views.add(new Views.View(type, operation.result().type(), true, variant, parts)));
     }
     return known.getOrDefault(key, Form.NONE);
   }
@@ -133,7 +141,10 @@ public final class MemberViews {
     return views.get(view).parts().stream()
         .flatMap(it -> it.member().stream())
         .anyMatch(
-            it -> it.name().equals(views.get(view).variant()) && it.type() instanceof CType.Pointer each && !each.pointeeConst());
+            it ->
+                it.name().equals(views.get(view).variant())
+                    && it.type() instanceof CType.Pointer each
+                    && !each.pointeeConst());
   }
 
   private static String simple(CType.Field member) {
@@ -143,7 +154,10 @@ public final class MemberViews {
   private static CType.Field within(CType.Field outer, CType.Field inner) {
     String dot = outer.name().isEmpty() || inner.name().isEmpty() ? "" : ".";
     return new CType.Field(
-        outer.name() + dot + inner.name(), inner.type(), outer.offsetBits() + inner.offsetBits(), inner.bitWidth());
+        outer.name() + dot + inner.name(),
+        inner.type(),
+        outer.offsetBits() + inner.offsetBits(),
+        inner.bitWidth());
   }
 
   /** The members of a member, with their paths. A union stays whole. */
@@ -156,18 +170,21 @@ public final class MemberViews {
   }
 
   private static Stream<CType.Field> unionsOf(CType.Record type) {
-    return flattened(new CType.Field("", type, 0, -1)).filter(it -> it.type() instanceof CType.Record);
+    return flattened(new CType.Field("", type, 0, -1))
+        .filter(it -> it.type() instanceof CType.Record);
   }
 
   private static List<CType.Field> alternatives(CType.Field union) {
     return ((CType.Record) union.type()).fields().stream().map(it -> within(union, it)).toList();
   }
 
-  private List<ViewPart> partsOf(CType.Record type, Predicate<CType.Field> isWanted, String variant) {
+  private List<ViewPart> partsOf(
+      CType.Record type, Predicate<CType.Field> isWanted, String variant) {
     return partsOf(new CType.Field("", type, 0, -1), isWanted, variant);
   }
 
-  private List<ViewPart> partsOf(CType.Field whole, Predicate<CType.Field> isWanted, String variant) {
+  private List<ViewPart> partsOf(
+      CType.Field whole, Predicate<CType.Field> isWanted, String variant) {
     List<CType.Field> members = flattened(whole).toList();
     List<ViewPart> parts = new ArrayList<>();
     for (int i = 0; i < members.size(); i++) {
@@ -194,7 +211,11 @@ public final class MemberViews {
       for (CType.Field tag : siblings) {
         if (tag.type() instanceof CType.Enumeration type && !tag.bitField() && variant.isEmpty()) {
           type.constants().stream()
-              .filter(it -> it.name().toLowerCase(Locale.ROOT).endsWith("_" + simple(each).toLowerCase(Locale.ROOT)))
+              .filter(
+                  it ->
+                      it.name()
+                          .toLowerCase(Locale.ROOT)
+                          .endsWith("_" + simple(each).toLowerCase(Locale.ROOT)))
               .findFirst()
               .ifPresent(it -> parts.add(selected(tag, it, partsOf(each, _ -> true, ""))));
         }
@@ -204,8 +225,12 @@ public final class MemberViews {
     return parts;
   }
 
-  private static ViewPart selected(CType.Field tag, CType.EnumConstant value, List<ViewPart> parts) {
-    return ViewPart.around(ViewPart.Kind.EQUALS, value.value(), Stream.concat(Stream.of(number(tag)), parts.stream()).toList())
+  private static ViewPart selected(
+      CType.Field tag, CType.EnumConstant value, List<ViewPart> parts) {
+    return ViewPart.around(
+            ViewPart.Kind.EQUALS,
+            value.value(),
+            Stream.concat(Stream.of(number(tag)), parts.stream()).toList())
         .labelled(value.name());
   }
 
@@ -222,8 +247,14 @@ public final class MemberViews {
             .filter(_ -> array.count() > 1 && array.count() <= MAX_CHARS);
       }
       return formOf(array.element())
-          .filter(_ -> array.element().isNumber() && array.count() > 0 && array.count() <= MAX_SLOTS)
-          .map(it -> ViewPart.around(ViewPart.Kind.FIXED, array.count(), List.of(ViewPart.ofMember(ViewPart.Kind.SLOT, member, it))));
+          .filter(
+              _ -> array.element().isNumber() && array.count() > 0 && array.count() <= MAX_SLOTS)
+          .map(
+              it ->
+                  ViewPart.around(
+                      ViewPart.Kind.FIXED,
+                      array.count(),
+                      List.of(ViewPart.ofMember(ViewPart.Kind.SLOT, member, it))));
     }
     if (member.type() instanceof CType.Pointer pointer) {
       Optional<CType.Field> length = lengthOf(members, index);
@@ -231,18 +262,29 @@ public final class MemberViews {
       if (pointer.pointee().isByte() && length.isPresent()) {
         return Optional.of(single.apply(Form.of(Form.Kind.BYTES, pointer).with(length.get())));
       } else if (pointer.pointee().isByte()
-          && next.filter(it -> it.type().equals(pointer) && END.matcher(it.name()).matches()).isPresent()) {
-        return Optional.of(single.apply(Form.of(Form.Kind.RANGE, pointer).with(next.orElseThrow())));
-      } else if (length.isPresent() && !member.name().endsWith("next") && pointer.pointee().sizeBytes() > 0) {
+          && next.filter(it -> it.type().equals(pointer) && END.matcher(it.name()).matches())
+              .isPresent()) {
+        return Optional.of(
+            single.apply(Form.of(Form.Kind.RANGE, pointer).with(next.orElseThrow())));
+      } else if (length.isPresent()
+          && !member.name().endsWith("next")
+          && pointer.pointee().sizeBytes() > 0) {
         return formOf(pointer.pointee())
-            .map(it -> List.of(number(length.get()), ViewPart.ofMember(ViewPart.Kind.ELEMENT, member, it)))
+            .map(
+                it ->
+                    List.of(
+                        number(length.get()), ViewPart.ofMember(ViewPart.Kind.ELEMENT, member, it)))
             .map(it -> ViewPart.around(ViewPart.Kind.COUNTED, 0, it));
       } else if (BACKWARDS.matcher(member.name()).matches()) {
         return Optional.empty();
       } else if (PoolTypes.isPlainNumber(pointer.pointee()) && !pointer.pointee().isByte()) {
-        ViewPart isSet = ViewPart.ofMember(ViewPart.Kind.MEMBER, member, Form.of(Form.Kind.NUMBER, pointer));
-        ViewPart first = ViewPart.ofMember(ViewPart.Kind.ELEMENT, member, Form.ofNumber(pointer.pointee(), List.of()));
-        return Optional.of(ViewPart.around(ViewPart.Kind.IF, 0, List.of(isSet, first.labelled(member.name()))));
+        ViewPart isSet =
+            ViewPart.ofMember(ViewPart.Kind.MEMBER, member, Form.of(Form.Kind.NUMBER, pointer));
+        ViewPart first =
+            ViewPart.ofMember(
+                ViewPart.Kind.ELEMENT, member, Form.ofNumber(pointer.pointee(), List.of()));
+        return Optional.of(
+            ViewPart.around(ViewPart.Kind.IF, 0, List.of(isSet, first.labelled(member.name()))));
       }
     }
     return formOf(member.type()).map(single);
@@ -263,8 +305,10 @@ public final class MemberViews {
     return Optional.ofNullable(
         switch (type) {
           case CType.Pointer it when it.pointee().isChar() -> Form.of(Form.Kind.TEXT, it);
-          case CType.Pointer it when it.pointee() instanceof CType.Void -> Form.of(Form.Kind.ITEM, it);
-          case CType.Pointer it when it.pointee() instanceof CType.Record to && !to.spelling().isEmpty() ->
+          case CType.Pointer it when it.pointee() instanceof CType.Void ->
+              Form.of(Form.Kind.ITEM, it);
+          case CType.Pointer it
+              when it.pointee() instanceof CType.Record to && !to.spelling().isEmpty() ->
               Form.ofObject(it, viewOf(to), false);
           case CType.Record it when !it.spelling().isEmpty() -> Form.inline(it, viewOf(it));
           default -> PoolTypes.isPlainNumber(type) ? Form.ofNumber(type, List.of()) : null;

@@ -26,12 +26,20 @@ final class ViewLayout {
     SequencedMap<Object, ViewPart> loops = new LinkedHashMap<>();
     for (ViewPart each : parts) {
       if (!each.isSingle()) {
-        boolean joins = each.kind() == ViewPart.Kind.COUNTED || each.kind() == ViewPart.Kind.UNTIL_NULL;
-        loops.merge(joins ? List.of(each.kind(), identity(each.parts().getFirst())) : each, each, ViewLayout::joined);
+        boolean joins =
+            each.kind() == ViewPart.Kind.COUNTED || each.kind() == ViewPart.Kind.UNTIL_NULL;
+        loops.merge(
+            joins ? List.of(each.kind(), identity(each.parts().getFirst())) : each,
+            each,
+            ViewLayout::joined);
       }
     }
     return Stream.concat(
-            parts.stream().filter(it -> it.isSingle() && !loops.containsKey(List.of(ViewPart.Kind.COUNTED, identity(it)))),
+            parts.stream()
+                .filter(
+                    it ->
+                        it.isSingle()
+                            && !loops.containsKey(List.of(ViewPart.Kind.COUNTED, identity(it)))),
             loops.values().stream())
         .toList();
   }

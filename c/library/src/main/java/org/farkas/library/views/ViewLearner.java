@@ -99,13 +99,18 @@ public final class ViewLearner {
    * @param destructors those that release their only argument
    */
   public void learn(
-      List<RowFinder.Found> found, List<String> samples, Set<Integer> pure, List<Integer> destructors, long millis) {
+      List<RowFinder.Found> found,
+      List<String> samples,
+      Set<Integer> pure,
+      List<Integer> destructors,
+      long millis) {
     end = subject.nowMillis() + millis;
     probes = new ViewProbes(subject, pure).of(found, samples, millis / 4);
     SortedMap<Integer, Getters> getters = new TreeMap<>();
     for (int type = 0; type < api.types().size(); type++) {
       int view = views.ofType(type);
-      boolean isStandard = view != Form.NONE && views.get(view).type().spelling().startsWith("std::");
+      boolean isStandard =
+          view != Form.NONE && views.get(view).type().spelling().startsWith("std::");
       if (view == Form.NONE || !views.standardText(view).isEmpty()) {
         continue;
       }
@@ -115,13 +120,21 @@ public final class ViewLearner {
       } else if (probes.containsKey(type)) {
         getters.put(type, own);
       } else if (api.cpp().isPresent()) {
-        own.plain.stream().map(List::getFirst).filter(this::readsPlainField).forEach(views.get(view).parts()::add);
+        own.plain.stream()
+            .map(List::getFirst)
+            .filter(this::readsPlainField)
+            .forEach(views.get(view).parts()::add);
       }
     }
     probes.keySet().retainAll(getters.keySet());
     keepLiveProbes();
     Map<Integer, List<Trial>> working = tryGetters(getters);
-    working.forEach((type, trials) -> setParts(type, chosen(trials.stream().filter(it -> !descends(it.part()) && !isWriter(it)).toList())));
+    working.forEach(
+        (type, trials) ->
+            setParts(
+                type,
+                chosen(
+                    trials.stream().filter(it -> !descends(it.part()) && !isWriter(it)).toList())));
     working.forEach(this::addDescents);
     working.forEach(this::preferWriter);
     inspector.define(views);
@@ -129,7 +142,11 @@ public final class ViewLearner {
 
   private boolean readsPlainField(ViewPart getter) {
     return !descends(getter)
-        && api.operations().get(getter.operation()).cpp().filter(it -> it.form() instanceof CallForm.Field).isPresent();
+        && api.operations()
+            .get(getter.operation())
+            .cpp()
+            .filter(it -> it.form() instanceof CallForm.Field)
+            .isPresent();
   }
 
   private List<ViewPart> partsOf(int type) {
@@ -152,7 +169,9 @@ public final class ViewLearner {
     views.all().subList(first, views.all().size()).clear();
     List<Inspection> batch = new ArrayList<>();
     List<Trial> owners = new ArrayList<>();
-    for (int round = 0, most = probes.values().stream().mapToInt(List::size).max().orElse(0); round < most; round++) {
+    for (int round = 0, most = probes.values().stream().mapToInt(List::size).max().orElse(0);
+        round < most;
+        round++) {
       for (int i = 0; i < trials.size(); i++) {
         List<List<Step>> own = probes.getOrDefault(trials.get(i).type, List.of());
         if (round < own.size()) {
@@ -161,17 +180,24 @@ public final class ViewLearner {
         }
       }
     }
-    List<Optional<Sight>> sights = inspector.inspect(batch, Math.max(end - subject.nowMillis(), 1) / 2 + 20);
+    List<Optional<Sight>> sights =
+        inspector.inspect(batch, Math.max(end - subject.nowMillis(), 1) / 2 + 20);
     IntStream.range(0, sights.size()).forEach(i -> owners.get(i).sights.add(sights.get(i)));
   }
 
   private void keepLiveProbes() {
     ViewPart nothing = ViewPart.around(ViewPart.Kind.FIXED, 0, List.of());
-    List<Trial> trials = probes.keySet().stream().map(it -> new Trial(it, List.of(nothing))).toList();
+    List<Trial> trials =
+        probes.keySet().stream().map(it -> new Trial(it, List.of(nothing))).toList();
     run(trials);
     for (Trial each : trials) {
       List<List<Step>> all = probes.getOrDefault(each.type, List.of());
-      probes.put(each.type, IntStream.range(0, each.sights.size()).filter(i -> each.sights.get(i).isPresent()).mapToObj(all::get).toList());
+      probes.put(
+          each.type,
+          IntStream.range(0, each.sights.size())
+              .filter(i -> each.sights.get(i).isPresent())
+              .mapToObj(all::get)
+              .toList());
     }
     probes.values().removeIf(List::isEmpty);
   }
@@ -179,7 +205,10 @@ public final class ViewLearner {
   /** Tries groups of forms, and returns by type the best form of each group that has one. */
   private Map<Integer, List<Trial>> best(Map<Integer, List<List<ViewPart>>> groups) {
     List<List<Trial>> all = new ArrayList<>();
-    groups.forEach((type, own) -> own.forEach(forms -> all.add(forms.stream().map(it -> new Trial(type, List.of(it))).toList())));
+    groups.forEach(
+        (type, own) ->
+            own.forEach(
+                forms -> all.add(forms.stream().map(it -> new Trial(type, List.of(it))).toList())));
     run(all.stream().flatMap(List::stream).toList());
     Map<Integer, List<Trial>> byType = new TreeMap<>();
     groups.keySet().forEach(it -> byType.put(it, new ArrayList<>()));
@@ -206,7 +235,9 @@ public final class ViewLearner {
     getters.forEach(
         (type, own) -> {
           List<List<ViewPart>> all = new ArrayList<>(own.plain);
-          Stream.concat(partsOf(type).stream(), members.doubtful.getOrDefault(views.ofType(type), List.of()).stream())
+          Stream.concat(
+                  partsOf(type).stream(),
+                  members.doubtful.getOrDefault(views.ofType(type), List.of()).stream())
               .forEach(it -> all.add(List.of(it)));
           all.addAll(own.indexed);
           if (probes.containsKey(type)) {
@@ -226,13 +257,22 @@ public final class ViewLearner {
                         withKeys.put(
                             type,
                             Objects.requireNonNull(getters.get(type)).keyed.stream()
-                                .map(forms -> forms.stream().map(it -> ViewLayout.withKey(loop, it)).toList())
+                                .map(
+                                    forms ->
+                                        forms.stream()
+                                            .map(it -> ViewLayout.withKey(loop, it))
+                                            .toList())
                                 .toList())));
-    best(withKeys).forEach((type, trials) -> working.getOrDefault(type, new ArrayList<>()).addAll(trials));
+    best(withKeys)
+        .forEach((type, trials) -> working.getOrDefault(type, new ArrayList<>()).addAll(trials));
     working.values().stream()
         .flatMap(List::stream)
         .flatMap(it -> it.part().singles())
-        .filter(it -> it.kind() == ViewPart.Kind.GETTER && views.ofResult(it.operation()) != Form.NONE && it.form().kind() == Form.Kind.OBJECT)
+        .filter(
+            it ->
+                it.kind() == ViewPart.Kind.GETTER
+                    && views.ofResult(it.operation()) != Form.NONE
+                    && it.form().kind() == Form.Kind.OBJECT)
         .forEach(it -> views.setResult(it.operation(), it.form().view()));
     return working;
   }
@@ -252,7 +292,8 @@ public final class ViewLearner {
   private boolean descends(ViewPart part) {
     return part.singles()
         .map(it -> it.form().view())
-        .anyMatch(it -> it != Form.NONE && views.standardText(it).isEmpty() && !views.get(it).byValue());
+        .anyMatch(
+            it -> it != Form.NONE && views.standardText(it).isEmpty() && !views.get(it).byValue());
   }
 
   private static boolean isWriter(Trial trial) {
@@ -272,17 +313,26 @@ public final class ViewLearner {
     for (Trial each : trials) {
       List<Long> hashes = each.sights.stream().map(it -> it.map(Sight::hash).orElse(0L)).toList();
       List<Integer> pattern = hashes.stream().map(hashes::indexOf).toList();
-      boolean isItemLoop = each.part().singles().anyMatch(it -> it.takes(ViewPart.Source.INDEXED_ITEM));
+      boolean isItemLoop =
+          each.part().singles().anyMatch(it -> it.takes(ViewPart.Source.INDEXED_ITEM));
       boolean isMember = each.part().kind() == ViewPart.Kind.MEMBER;
-      boolean isNew = patterns.add(pattern) || !isMember || each.variety() <= 2 || trials.getFirst().part().kind() == ViewPart.Kind.MEMBER;
+      boolean isNew =
+          patterns.add(pattern)
+              || !isMember
+              || each.variety() <= 2
+              || trials.getFirst().part().kind() == ViewPart.Kind.MEMBER;
       boolean isIdle = each.variety() == 1 && each.values() > 0 && hashes.size() >= MANY_PROBES;
       boolean isLoop = !each.part().isSingle() && each.part().kind() != ViewPart.Kind.SPARSE;
-      if ((each.values() > 0 || isMember || isLoop) && isNew && !isIdle && !(isItemLoop && hasItemLoop)) {
+      if ((each.values() > 0 || isMember || isLoop)
+          && isNew
+          && !isIdle
+          && !(isItemLoop && hasItemLoop)) {
         kept.add(each);
         hasItemLoop |= isItemLoop;
       }
     }
-    boolean hasWholeLoop = kept.stream().anyMatch(it -> it.part().kind() == ViewPart.Kind.COUNTED && it.values() > 0);
+    boolean hasWholeLoop =
+        kept.stream().anyMatch(it -> it.part().kind() == ViewPart.Kind.COUNTED && it.values() > 0);
     Set<Trial> best = Collections.newSetFromMap(new IdentityHashMap<>());
     kept.stream()
         .filter(it -> !hasWholeLoop || it.part().kind() != ViewPart.Kind.SPARSE)
@@ -304,13 +354,25 @@ public final class ViewLearner {
     List<ViewPart> descents =
         trials.stream()
             .filter(it -> descends(it.part()))
-            .filter(it -> it.values() > 0 || it.part().headSize() > 0 || it.part().singles().anyMatch(each -> each.form().byValue() && views.showsContents(each.form().view())))
+            .filter(
+                it ->
+                    it.values() > 0
+                        || it.part().headSize() > 0
+                        || it.part()
+                            .singles()
+                            .anyMatch(
+                                each ->
+                                    each.form().byValue()
+                                        && views.showsContents(each.form().view())))
             .map(Trial::part)
             .filter(it -> !MemberViews.BACKWARDS.matcher(it.label()).matches())
-            .sorted(Comparator.comparing(ViewPart::isSingle).thenComparing(it -> it.label().matches("(?i).*(next|sibling).*")))
+            .sorted(
+                Comparator.comparing(ViewPart::isSingle)
+                    .thenComparing(it -> it.label().matches("(?i).*(next|sibling).*")))
             .toList();
     List<ViewPart> parts = new ArrayList<>(partsOf(type));
-    if (descents.isEmpty() || tryView(type, Stream.concat(parts.stream(), descents.stream()).toList()).works()) {
+    if (descents.isEmpty()
+        || tryView(type, Stream.concat(parts.stream(), descents.stream()).toList()).works()) {
       return;
     }
     for (ViewPart each : descents) {
@@ -333,7 +395,8 @@ public final class ViewLearner {
     }
     List<ViewPart> parts = List.copyOf(partsOf(type));
     Trial whole = parts.isEmpty() ? new Trial(type, parts) : tryView(type, parts);
-    if (writer.get().variety() >= whole.variety() && (writer.get().variety() > whole.variety() || writer.get().size() < whole.size())) {
+    if (writer.get().variety() >= whole.variety()
+        && (writer.get().variety() > whole.variety() || writer.get().size() < whole.size())) {
       setParts(type, writer.get().parts);
     }
   }

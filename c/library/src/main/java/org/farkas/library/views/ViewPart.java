@@ -34,7 +34,10 @@ public record ViewPart(
   /** {@code views.h} has the same names, in this order. */
   public enum Kind {
     MEMBER,
-    /** The element at the index of the loop, of an array that a member points to. With a label, the first. */
+    /**
+     * The element at the index of the loop, of an array that a member points to. With a label, the
+     * first.
+     */
     ELEMENT,
     /** The same of an array that is a member. */
     SLOT,
@@ -72,15 +75,18 @@ public record ViewPart(
 
   static ViewPart ofMember(Kind kind, CType.Field member, Form form) {
     String label = kind == Kind.MEMBER ? member.name() : "";
-    return new ViewPart(kind, label, Optional.of(member), 0, false, Form.NONE, form, List.of(), List.of());
+    return new ViewPart(
+        kind, label, Optional.of(member), 0, false, Form.NONE, form, List.of(), List.of());
   }
 
   static ViewPart ofGetter(String label, int operation, Form form, List<Input> inputs) {
-    return new ViewPart(Kind.GETTER, label, Optional.empty(), 0, false, operation, form, inputs, List.of());
+    return new ViewPart(
+        Kind.GETTER, label, Optional.empty(), 0, false, operation, form, inputs, List.of());
   }
 
   static ViewPart around(Kind kind, long count, List<ViewPart> parts) {
-    return new ViewPart(kind, "", Optional.empty(), count, false, Form.NONE, NO_FORM, List.of(), parts);
+    return new ViewPart(
+        kind, "", Optional.empty(), count, false, Form.NONE, NO_FORM, List.of(), parts);
   }
 
   ViewPart labelled(String other) {

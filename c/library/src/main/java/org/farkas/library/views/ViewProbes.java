@@ -42,43 +42,65 @@ record ViewProbes(Subject subject, Set<Integer> pure) {
    *
    * @param samples texts that may give an object more contents than the search has needed
    */
-  SortedMap<Integer, List<List<Step>>> of(List<RowFinder.Found> found, List<String> samples, long millis) {
+  SortedMap<Integer, List<List<Step>>> of(
+      List<RowFinder.Found> found, List<String> samples, long millis) {
     SortedMap<Integer, List<Watched>> byType = new TreeMap<>();
     Map<Object, Integer> counts = new HashMap<>();
     for (RowFinder.Found each :
-        found.stream().sorted(Comparator.comparingLong(it -> -it.goals().stream().count())).toList()) {
+        found.stream()
+            .sorted(Comparator.comparingLong(it -> -it.goals().stream().count()))
+            .toList()) {
       List<Step> calls = Steps.calls(each.steps());
-      if (calls.stream().map(this::signature).anyMatch(it -> it.use().compareTo(Signature.Use.INVENTED) > 0)) {
+      if (calls.stream()
+          .map(this::signature)
+          .anyMatch(it -> it.use().compareTo(Signature.Use.INVENTED) > 0)) {
         continue;
       }
       for (Step step : calls) {
         // An object on which the search has called a getter with success is a good one for that.
         boolean isGetter = pure.contains(step.operation());
-        for (Place object : isGetter ? step.sources().limit(1).toList() : signature(step).madeBy(step)) {
+        for (Place object :
+            isGetter ? step.sources().limit(1).toList() : signature(step).madeBy(step)) {
           int type = signature(calls.get(object.step())).typeOf(object.part());
           Object key = isGetter ? List.of(type, step.operation()) : type;
-          if (type != Signature.NO_TYPE && counts.merge(key, 1, Integer::sum) <= (isGetter ? PER_GETTER : RICH_OBJECTS)) {
+          if (type != Signature.NO_TYPE
+              && counts.merge(key, 1, Integer::sum) <= (isGetter ? PER_GETTER : RICH_OBJECTS)) {
             byType.computeIfAbsent(type, _ -> new ArrayList<>()).add(new Watched(calls, object));
           }
         }
-        if (isGetter && signature(step).resultType() != Signature.NO_TYPE
+        if (isGetter
+            && signature(step).resultType() != Signature.NO_TYPE
             && counts.merge(signature(step).resultType(), 1, Integer::sum) <= RICH_OBJECTS) {
-          byType.computeIfAbsent(signature(step).resultType(), _ -> new ArrayList<>()).add(new Watched(calls, Place.result(step.id())));
+          byType
+              .computeIfAbsent(signature(step).resultType(), _ -> new ArrayList<>())
+              .add(new Watched(calls, Place.result(step.id())));
         }
       }
     }
     byType.replaceAll(
-        (_, all) -> Stream.concat(withSamples(all.getFirst(), samples), all.stream()).distinct().limit(MAX_PROBES).toList());
+        (_, all) ->
+            Stream.concat(withSamples(all.getFirst(), samples), all.stream())
+                .distinct()
+                .limit(MAX_PROBES)
+                .toList());
     List<Watched> all = byType.values().stream().flatMap(List::stream).toList();
-    Iterator<Optional<Row>> rows = subject.confirm(all.stream().map(Watched::quiet).toList(), millis).iterator();
+    Iterator<Optional<Row>> rows =
+        subject.confirm(all.stream().map(Watched::quiet).toList(), millis).iterator();
     SortedMap<Integer, List<List<Step>>> probes = new TreeMap<>();
     byType.forEach(
         (type, own) ->
             own.forEach(
                 each ->
                     rows.next()
-                        .filter(it -> it.probe().oddities() == 0 && it.calls().size() == each.steps.size())
-                        .ifPresent(it -> probes.computeIfAbsent(type, _ -> new ArrayList<>()).add(watching(it, each.object)))));
+                        .filter(
+                            it ->
+                                it.probe().oddities() == 0
+                                    && it.calls().size() == each.steps.size())
+                        .ifPresent(
+                            it ->
+                                probes
+                                    .computeIfAbsent(type, _ -> new ArrayList<>())
+                                    .add(watching(it, each.object)))));
     return probes;
   }
 
@@ -87,7 +109,9 @@ record ViewProbes(Subject subject, Set<Integer> pure) {
   }
 
   private static List<Step> watching(Row row, Place object) {
-    return row.steps().stream().map(it -> it.silenced(it.id() == object.step() ? 1L << object.part() : 0)).toList();
+    return row.steps().stream()
+        .map(it -> it.silenced(it.id() == object.step() ? 1L << object.part() : 0))
+        .toList();
   }
 
   private Stream<Watched> withSamples(Watched probe, List<String> samples) {
@@ -98,8 +122,16 @@ record ViewProbes(Subject subject, Set<Integer> pure) {
         int position = i;
         if (signature(step).parameters().get(i).isData(given) && !samples.isEmpty()) {
           return IntStream.range(0, SAMPLES)
-              .mapToObj(n -> given.withData(samples.get((n * 2 + 1) * samples.size() / (2 * SAMPLES))).withValue(0))
-              .map(it -> start.stream().map(each -> each.id() == step.id() ? step.with(position, it) : each).toList())
+              .mapToObj(
+                  n ->
+                      given
+                          .withData(samples.get((n * 2 + 1) * samples.size() / (2 * SAMPLES)))
+                          .withValue(0))
+              .map(
+                  it ->
+                      start.stream()
+                          .map(each -> each.id() == step.id() ? step.with(position, it) : each)
+                          .toList())
               .map(it -> new Watched(it, probe.object));
         }
       }

@@ -72,7 +72,9 @@ public final class Views {
   /** The expression with {@code $0} that gives a string, a container or the like as a text. */
   public String standardText(int view) {
     int type = get(view).poolType;
-    return type == Form.NONE ? "" : api.types().get(type).cpp().map(CppInterface.Type::text).orElse("");
+    return type == Form.NONE
+        ? ""
+        : api.types().get(type).cpp().map(CppInterface.Type::text).orElse("");
   }
 
   public boolean showsContents(int view) {
@@ -95,7 +97,8 @@ public final class Views {
     PoolType target = api.types().get(parameter.type());
     if (ofTypes[parameter.type()] != Form.NONE) {
       boolean byValue =
-          parameter.role() == ApiParameter.Role.OBJECT && (parameter.isByValue() || parameter.isReference());
+          parameter.role() == ApiParameter.Role.OBJECT
+              && (parameter.isByValue() || parameter.isReference());
       return Form.ofObject(type, ofTypes[parameter.type()], byValue);
     }
     return Form.of(

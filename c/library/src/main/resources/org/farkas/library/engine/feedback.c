@@ -93,6 +93,11 @@ EXPORTED void farkas_note(long subject) {
   }
 }
 
+/* The standard library of C++ calls this. That of glibc would end the worker after a few runs. */
+EXPORTED void abort(void) {
+  fail(ASSERTION, 0);
+}
+
 EXPORTED void farkas_unusable(void) {
   discard(LOST_BY_MISUSE, "");
 }

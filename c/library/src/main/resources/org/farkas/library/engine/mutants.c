@@ -293,12 +293,10 @@ static void strengthen(void) {
   pid_t parent = getppid();
   shared->last_gain = now_millis();
   for (persistence = SEARCH_PERSISTENCE;
-       getppid() == parent && shared->entry_count
-       && shared->killer_count < most_killers;) {
+       getppid() == parent && shared->entry_count && shared->killer_count < most_killers;) {
     long now = now_millis();
     struct mutant *survivor = pick_survivor();
-    if (!survivor || now >= limit_millis
-        || now - shared->last_gain > limit_millis / 3) {
+    if (!survivor || now >= limit_millis || now - shared->last_gain > limit_millis / 3) {
       return;
     }
     survivor->turns++;

@@ -168,7 +168,8 @@ void show_repetition(const struct step *step, word result) {
 static int is_passed(const struct step *step, const void *pointer) {
   int found = 0;
   FOR_PARAMETERS(step) {
-    found |= call.passed[k] && call.passed[k]->role != VARIABLE && call.values[k].pointer == pointer;
+    found |=
+        call.passed[k] && call.passed[k]->role != VARIABLE && call.values[k].pointer == pointer;
   }
   return found;
 }
@@ -259,8 +260,8 @@ void observe_end(void) {
   for (struct object *each = pool.objects; each < pool.objects + pool.count; each++) {
     const struct step *maker = step_with(each->id);
     int is_watched = maker->watched >> each->part & 1;
-    int view = is_watched && observer.inspected_view != NO_VIEW ? observer.inspected_view
-                                                                : view_of(each);
+    int view =
+        is_watched && observer.inspected_view != NO_VIEW ? observer.inspected_view : view_of(each);
     if ((is_watched || (each->is_changed && !maker->quiet)) && can_view(each, view)) {
       observe_view(each, view);
     }

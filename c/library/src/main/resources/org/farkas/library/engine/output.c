@@ -155,8 +155,8 @@ static void put_probe(const struct scenario *scenario, int index) {
   int body = body_size(scenario);
   for (const struct observation *each = observer.current->all;
        each < observer.current->all + observer.current->count; each++) {
-    int is_watched = each->step == body && each->id < scenario->count
-                     && scenario->steps[each->id].quiet;
+    int is_watched =
+        each->step == body && each->id < scenario->count && scenario->steps[each->id].quiet;
     size += 1 + each->shown.size / (is_watched ? WATCHED_DIVISOR : 1);
     sum = mix(sum + each->shown.sum + each->kind);
   }

@@ -12,7 +12,8 @@ void print_probe(const struct scenario *scenario, int index);
 /* Prints that too, with the steps and the observations. */
 void print_row(const struct scenario *scenario, int index, const struct kills *kills);
 
-/* Prints the cheapest scenario of each goal and each fault, the losses, and what has been learnt. */
+/* Prints the cheapest scenario of each goal and each fault, the losses, and what has been learnt.
+ */
 void print_corpus(void);
 
 /* Prints which mutants are dead, and which others a scenario reaches. */

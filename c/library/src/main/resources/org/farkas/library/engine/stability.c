@@ -126,7 +126,8 @@ const struct observation *missed_observation(void) {
   }
   for (const struct observation *each = observer.current->all;
        each < observer.current->all + observer.current->count; each++) {
-    if ((each->kind == SHOWS_THROWS || each->kind == SHOWS_CALLS) && !is_repeated(each, &expected)) {
+    if ((each->kind == SHOWS_THROWS || each->kind == SHOWS_CALLS)
+        && !is_repeated(each, &expected)) {
       return each;
     }
   }

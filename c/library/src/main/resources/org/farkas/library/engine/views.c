@@ -362,9 +362,10 @@ static void read_part(const struct part *part, const struct scope *scope, struct
   }
   at += part->kind == PART_MEMBER ? 0 : scope->index * part->form.size;
   require(at, part->form.size);
-  into->at = scope->of_test && is_painted(at, part->form.size)
-                 ? (part->form.size <= (int)sizeof zeros && part->form.kind != FORM_CHARS ? zeros : 0)
-                 : at;
+  into->at =
+      scope->of_test && is_painted(at, part->form.size)
+          ? (part->form.size <= (int)sizeof zeros && part->form.kind != FORM_CHARS ? zeros : 0)
+          : at;
 }
 
 static void finish_reading(const struct part *part, struct reading *reading) {
@@ -481,7 +482,8 @@ void show_object(int index, void *object, int of_test) {
     farkas_show(view->type, object);
     /* An empty container is "{}". */
     put(farkas_extra.text, farkas_extra.text_size);
-    showing.shown.values += farkas_extra.text_size > 0 && !(farkas_extra.text_size == 2 && *farkas_extra.text == '{');
+    showing.shown.values +=
+        farkas_extra.text_size > 0 && !(farkas_extra.text_size == 2 && *farkas_extra.text == '{');
     return;
   }
   if (++depth > MAX_VIEW_DEPTH || run.work > feedback.work_limit) {
@@ -489,7 +491,8 @@ void show_object(int index, void *object, int of_test) {
   }
   note_visit(index, object);
   put("{", 1);
-  show_parts(view->parts, view->part_count, &(struct scope){.view = view, .object = object, .of_test = of_test});
+  show_parts(view->parts, view->part_count,
+             &(struct scope){.view = view, .object = object, .of_test = of_test});
   put("}", 1);
   depth--;
 }

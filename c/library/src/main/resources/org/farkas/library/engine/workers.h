@@ -23,12 +23,13 @@ int on_all_workers(void (*work)(void));
 void start_clock(void);
 
 /*
- * Returns the time since the clock was started. It also shares the work done, and shows that the worker is
- * not stuck.
+ * Returns the time since the clock was started. It also shares the work done, and shows that the
+ * worker is not stuck.
  */
 long now_millis(void);
 
-/* Returns the time of a phase, which is less than it asks for if the trial of the tests needs it. */
+/* Returns the time of a phase, which is less than it asks for if the trial of the tests needs it.
+ */
 long shortened(long millis, long tests);
 
 #endif

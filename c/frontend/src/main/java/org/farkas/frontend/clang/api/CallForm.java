@@ -86,7 +86,10 @@ public sealed interface CallForm {
       case Template(String code) ->
           Pattern.compile("\\$(\\d)")
               .matcher(code)
-              .replaceAll(it -> Matcher.quoteReplacement(all.get(Integer.parseInt(it.group(1))).beforeBracket()));
+              .replaceAll(
+                  it ->
+                      Matcher.quoteReplacement(
+                          all.get(Integer.parseInt(it.group(1))).beforeBracket()));
       case Lambda(String code) -> "(" + code + ")";
       case Plain.PARENTHESES -> all.isEmpty() ? "" : "(" + listed(all, 0) + ")";
       case Plain.BRACES -> "{" + listed(all, 0) + "}";

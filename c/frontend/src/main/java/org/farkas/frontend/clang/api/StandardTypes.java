@@ -153,7 +153,10 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     define("std::istream", "", List.of());
     define("std::ostream", "", List.of());
     define("std::iostream", "", List.of("std::istream", "std::ostream"));
-    define("std::istringstream", "std::string($0.fail() ? \"fail\" : $0.eof() ? \"eof\" : \"good\")", List.of("std::istream"));
+    define(
+        "std::istringstream",
+        "std::string($0.fail() ? \"fail\" : $0.eof() ? \"eof\" : \"good\")",
+        List.of("std::istream"));
     define("std::ostringstream", "$0.str()", List.of("std::ostream"));
     define(
         "std::stringstream", "$0.str()", List.of("std::istream", "std::ostream", "std::iostream"));
@@ -162,7 +165,9 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     construct("std::stringstream", Plain.PARENTHESES, List.of());
     for (String flag : List.of("showpos", "hex", "boolalpha", "fixed", "uppercase")) {
       Value stream = values.object(Call.RECEIVER, "std::ostream", Passing.REFERENCE, false);
-      calls.add(Call.setUp("std::" + flag, new CallForm.Template("$0 << std::" + flag), Value.NOTHING, stream));
+      calls.add(
+          Call.setUp(
+              "std::" + flag, new CallForm.Template("$0 << std::" + flag), Value.NOTHING, stream));
     }
   }
 
@@ -213,12 +218,19 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     List<CXType> item = CppTypes.item(type);
     for (int i = 0; i < item.size() && !name.startsWith("std::unordered_"); i++) {
       String member = item.size() == 1 ? "at" : i == 0 ? "first" : "second";
-      String code = item.size() == 1 ? "*std::next($0.begin(), $1)" : "std::next($0.begin(), $1)->" + member;
-      viewPart(name, member, new CallForm.Template(code), item.get(i), List.of(ValueReader.number("index", SIZE)));
+      String code =
+          item.size() == 1 ? "*std::next($0.begin(), $1)" : "std::next($0.begin(), $1)->" + member;
+      viewPart(
+          name,
+          member,
+          new CallForm.Template(code),
+          item.get(i),
+          List.of(ValueReader.number("index", SIZE)));
     }
   }
 
-  private void viewPart(String type, String name, CallForm form, CXType part, List<Value> arguments) {
+  private void viewPart(
+      String type, String name, CallForm form, CXType part, List<Value> arguments) {
     Value result = values.result(part);
     List<Value> all = new ArrayList<>(arguments);
     all.addFirst(values.object(Call.RECEIVER, type, Passing.REFERENCE, true));
@@ -228,7 +240,9 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
             CppInterface.Kind.VIEW,
             form,
             all,
-            result.passing() == Passing.COPY ? values.object("", part, Passing.REFERENCE, true) : result,
+            result.passing() == Passing.COPY
+                ? values.object("", part, Passing.REFERENCE, true)
+                : result,
             false,
             false));
   }
@@ -243,16 +257,26 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
   private void addSpan(String name, CXType type) {
     CXType element = CppTypes.argument(type, 0);
     boolean constant = CTypeReader.constant(element);
-    Optional<CType> number = values.number(element).map(it -> it instanceof CType.Enumeration each ? each.underlying() : it);
+    Optional<CType> number =
+        values
+            .number(element)
+            .map(it -> it instanceof CType.Enumeration each ? each.underlying() : it);
     if (!isPrintable(type)) {
       method(name, "size", ValueReader.number("", SIZE), List.of());
       addElements(name, type);
     }
     if (number.isPresent() && !name.matches(".*, \\d{1,6}>")) {
       String qualifier = constant ? "const " : "";
-      String held = number.get() instanceof CType.Int it ? it.spelling() : ValueReader.spelled(element);
-      Value data = new Value("data", new CType.Pointer(number.get(), constant, Long.BYTES), Passing.PLAIN, qualifier + held + " *");
-      String code = "(reinterpret_cast<%s%s *>($0), $1)".formatted(qualifier, ValueReader.spelled(element));
+      String held =
+          number.get() instanceof CType.Int it ? it.spelling() : ValueReader.spelled(element);
+      Value data =
+          new Value(
+              "data",
+              new CType.Pointer(number.get(), constant, Long.BYTES),
+              Passing.PLAIN,
+              qualifier + held + " *");
+      String code =
+          "(reinterpret_cast<%s%s *>($0), $1)".formatted(qualifier, ValueReader.spelled(element));
       construct(name, new CallForm.Template(code), List.of(data, ValueReader.number("size", SIZE)));
     }
   }

@@ -94,8 +94,8 @@ static inline void row_compare(void)
     while (start < end && now[start] == row_before[start]) start++;
     while (end > start && old_end > start && now[end - 1] == row_before[old_end - 1]) end--, old_end--;
     row_now = row_mark;
+    if (start == size && start == old_end) { if (row_mark.size == 0) show_word("no change"); return; }
     if (row_mark.size > 0) row_put(';');
-    if (start == size && start == old_end) { show_word("no change"); return; }
     while (start > 0 && (size < 100 || start < 30 || now[start - 1] != ' ')) start--;
     while (end < size && (size < 100 || size - end < 30 || now[end] != ' ')) end++;
     show_word(start > 0 ? "... " : "");

@@ -233,7 +233,8 @@ final class CLibrary extends OpenLibrary {
   @Override
   boolean checksLeaks() {
     return redirects
-        && (externals.replacements.keySet().stream().anyMatch(Externals::isAllocator) || api.has(FakeFunction.Kind.ALLOCATE));
+        && (externals.replacements.keySet().stream().anyMatch(Externals::isAllocator)
+            || api.has(FakeFunction.Kind.ALLOCATE));
   }
 
   @Override

@@ -86,7 +86,8 @@ record CSuitePrinter(CLibrary library) {
     return library.files.stream().map(library::suiteFlags).distinct().count() == 1;
   }
 
-  private LinkedSuite suite(Function<SupportText, String> definitions, Optional<? extends SuiteStyle> style) {
+  private LinkedSuite suite(
+      Function<SupportText, String> definitions, Optional<? extends SuiteStyle> style) {
     List<String> first = flagsOf(library.files.getFirst());
     boolean alike = hasEqualFlags();
     List<OtherFile> others = new ArrayList<>();
@@ -121,14 +122,20 @@ record CSuitePrinter(CLibrary library) {
 
   private static List<LinkedSuite.Body> bodies(RowSheet sheet) {
     return sheet.tables().stream()
-        .map(it -> new LinkedSuite.Body(it.id(), RowSheet.indented(it.statements()), it.runsAlone()))
+        .map(
+            it -> new LinkedSuite.Body(it.id(), RowSheet.indented(it.statements()), it.runsAlone()))
         .toList();
   }
 
   String printPlain(RowSheet sheet) {
     List<LinkedSuite.Body> bodies =
-        bodies(sheet).stream().map(it -> new LinkedSuite.Body(it.id(), it.statements(), false)).toList();
-    return suite(it -> it.forRows(sheet, library.checksLeaks()), Optional.of(new PlainStyle())).files(bodies).firstEntry().getValue();
+        bodies(sheet).stream()
+            .map(it -> new LinkedSuite.Body(it.id(), it.statements(), false))
+            .toList();
+    return suite(it -> it.forRows(sheet, library.checksLeaks()), Optional.of(new PlainStyle()))
+        .files(bodies)
+        .firstEntry()
+        .getValue();
   }
 
   /** The tests folder does not have the present header of stubs yet. */
@@ -173,17 +180,23 @@ record CSuitePrinter(CLibrary library) {
                 it ->
                     new LinkedSuite.Body(
                         it.getKey(),
-                        RowSheet.indented(Statements.of(library.api(),
-                            new LibraryCalls(
-                                it.getValue().scenario(),
-                                opensFiles
-                                    || library.isProgram
-                                    || it.getValue().usesFolder()
-                                    || it.getValue().givesFiles()))),
+                        RowSheet.indented(
+                            Statements.of(
+                                library.api(),
+                                new LibraryCalls(
+                                    it.getValue().scenario(),
+                                    opensFiles
+                                        || library.isProgram
+                                        || it.getValue().usesFolder()
+                                        || it.getValue().givesFiles()))),
                         true))
             .toList();
-    Set<String> words = bodies.stream().flatMap(it -> CLexer.words(it.statements()).stream()).collect(Collectors.toSet());
-    return LibraryCalls.asBytes(suite(it -> it.forCalls(words), library.framework).findings(bodies));
+    Set<String> words =
+        bodies.stream()
+            .flatMap(it -> CLexer.words(it.statements()).stream())
+            .collect(Collectors.toSet());
+    return LibraryCalls.asBytes(
+        suite(it -> it.forCalls(words), library.framework).findings(bodies));
   }
 
   Draft print(RowSheet sheet) {

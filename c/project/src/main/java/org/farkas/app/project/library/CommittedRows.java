@@ -42,7 +42,8 @@ final class CommittedRows {
 
   /** By the index of a row, the results that a piece does not expect. */
   private SortedMap<Integer, String> changes(Piece piece, RowLines rows) {
-    List<Optional<String>> results = suite.text().testOf(piece).map(recording::of).orElse(List.of());
+    List<Optional<String>> results =
+        suite.text().testOf(piece).map(recording::of).orElse(List.of());
     SortedMap<Integer, String> changed = new TreeMap<>();
     for (int i = 0; i < rows.size() && results.size() == rows.size(); i++) {
       if (results.get(i).isPresent() && !rows.expects(i, results.get(i).get())) {
@@ -57,19 +58,25 @@ final class CommittedRows {
     List<String> all = new ArrayList<>();
     for (Piece piece : suite.text().piecesOf(test)) {
       RowLines rows = new RowLines(piece.text());
-      suite.text().texts().forEach(
-          (file, text) -> {
-            int start = text.indexOf(piece.text());
-            if (start >= 0) {
-              long line = 1 + text.substring(0, start).chars().filter(it -> it == '\n').count();
-              changes(piece, rows).forEach((row, result) -> all.add(rows.difference(file, line, row, result)));
-            }
-          });
+      suite
+          .text()
+          .texts()
+          .forEach(
+              (file, text) -> {
+                int start = text.indexOf(piece.text());
+                if (start >= 0) {
+                  long line = 1 + text.substring(0, start).chars().filter(it -> it == '\n').count();
+                  changes(piece, rows)
+                      .forEach((row, result) -> all.add(rows.difference(file, line, row, result)));
+                }
+              });
     }
     return all;
   }
 
-  /** The suite with the present results of some tests; with {@code onlyOpen}, of their open rows. */
+  /**
+   * The suite with the present results of some tests; with {@code onlyOpen}, of their open rows.
+   */
   Draft rewritten(Set<String> tests, boolean onlyOpen) {
     return suite.with(
         suite

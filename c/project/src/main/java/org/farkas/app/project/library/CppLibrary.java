@@ -358,7 +358,9 @@ final class CppLibrary extends OpenLibrary {
   Draft print(RowSheet sheet) {
     return new Draft(
         new SuiteText(
-            Map.of(suite.fileName(), LibraryCalls.asBytes(suite.text(api().cpp().orElseThrow(), sheet)))),
+            Map.of(
+                suite.fileName(),
+                LibraryCalls.asBytes(suite.text(api().cpp().orElseThrow(), sheet)))),
         build(
             suite.fileName(),
             suite.catchStyle().map(CatchStyle::flag).stream().toList(),
@@ -368,7 +370,8 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   String printPlain(RowSheet sheet) {
-    return new LinkedCppSuite(unit, Optional.empty(), suite.includes(), suite.missing()).text(api().cpp().orElseThrow(), sheet);
+    return new LinkedCppSuite(unit, Optional.empty(), suite.includes(), suite.missing())
+        .text(api().cpp().orElseThrow(), sheet);
   }
 
   @Override
@@ -385,9 +388,15 @@ final class CppLibrary extends OpenLibrary {
   String printCalls(SequencedMap<String, LibraryCalls> tests) {
     List<LinkedCppSuite.Body> bodies =
         tests.entrySet().stream()
-            .map(it -> new LinkedCppSuite.Body(it.getKey(), RowSheet.indented(Statements.of(api(), it.getValue())), true))
+            .map(
+                it ->
+                    new LinkedCppSuite.Body(
+                        it.getKey(), RowSheet.indented(Statements.of(api(), it.getValue())), true))
             .toList();
-    Set<String> words = bodies.stream().flatMap(it -> CLexer.words(it.statements()).stream()).collect(Collectors.toSet());
+    Set<String> words =
+        bodies.stream()
+            .flatMap(it -> CLexer.words(it.statements()).stream())
+            .collect(Collectors.toSet());
     String program = "findings_" + unit;
     String command =
         Stream.of(
@@ -399,7 +408,8 @@ final class CppLibrary extends OpenLibrary {
             .flatMap(List::stream)
             .map(Shell::word)
             .collect(Collectors.joining(" "));
-    return LibraryCalls.asBytes(suite.findings(bodies, CppSupport.forCalls(api().cpp().orElseThrow(), words), command));
+    return LibraryCalls.asBytes(
+        suite.findings(bodies, CppSupport.forCalls(api().cpp().orElseThrow(), words), command));
   }
 
   @Override

@@ -94,26 +94,36 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
   }
 
   /** Only the printed tests count: they pass on the old version, and fail or fault on the new. */
-  private static Optional<LibraryComparison> compare(OpenLibrary old, OpenLibrary current, LibraryVersions.Suspects suspects)
-      throws IOException {
+  private static Optional<LibraryComparison> compare(
+      OpenLibrary old, OpenLibrary current, LibraryVersions.Suspects suspects) throws IOException {
     RowPrinter.Source source = suspects.source();
     List<Row> rows =
-        suspects.rows().stream().filter(it -> source.scenarioOf(it).operations().stream().allMatch(new LibraryFaults(current)::fits)).toList();
+        suspects.rows().stream()
+            .filter(
+                it ->
+                    source.scenarioOf(it).operations().stream()
+                        .allMatch(new LibraryFaults(current)::fits))
+            .toList();
     if (rows.isEmpty()) {
       return Optional.empty();
     }
-    RowSheet sheet = recorded(old, oneTestEach(NewRows.print(source, rows, SuiteText.EMPTY, false, old.checksLeaks())));
+    RowSheet sheet =
+        recorded(
+            old,
+            oneTestEach(NewRows.print(source, rows, SuiteText.EMPTY, false, old.checksLeaks())));
     SequencedMap<String, LibraryCalls> calls = new LinkedHashMap<>();
     for (RowSheet.Table each : sheet.tables()) {
       Row row = each.entries().getFirst().row();
-      calls.put(each.id(), new LibraryCalls(source.scenarioOf(row), row.has(Row.Trait.USES_FOLDER)));
+      calls.put(
+          each.id(), new LibraryCalls(source.scenarioOf(row), row.has(Row.Trait.USES_FOLDER)));
     }
     if (calls.isEmpty()) {
       return Optional.empty();
     }
     Map<String, TestOutcome.Difference> faults = faults(current, calls);
     Draft suite = withHeader(current.print(RowSheet.EMPTY)).with(old.print(sheet).text());
-    RowRecording now = RowRecording.of(new LibraryTrial(current, suite), suite, Set.copyOf(suite.text().tests()));
+    RowRecording now =
+        RowRecording.of(new LibraryTrial(current, suite), suite, Set.copyOf(suite.text().tests()));
     List<Failure> failures = new ArrayList<>();
     List<RowSheet.Table> failing = new ArrayList<>();
     for (RowSheet.Table each : sheet.tables()) {
@@ -132,12 +142,19 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
           .ifPresent(
               it -> {
                 failing.add(each);
-                failures.add(new Failure(entry.function(), LibraryVersions.called(scenario), old.inOneLine(scenario), it, faults.containsKey(each.id())));
+                failures.add(
+                    new Failure(
+                        entry.function(),
+                        LibraryVersions.called(scenario),
+                        old.inOneLine(scenario),
+                        it,
+                        faults.containsKey(each.id())));
               });
     }
     return failures.isEmpty()
         ? Optional.empty()
-        : Optional.of(new LibraryComparison(suite.with(old.print(sheet.with(failing)).text()), failures));
+        : Optional.of(
+            new LibraryComparison(suite.with(old.print(sheet.with(failing)).text()), failures));
   }
 
   /** The text of a row with escapes, but without quotes. */
@@ -152,37 +169,59 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
     return sheet.with(
         sheet
             .entries()
-            .map(it -> new RowSheet.Table(RowPrinter.freeId(Identifiers.ofFunction(it.function()), id -> !ids.add(id)), List.of(it)))
+            .map(
+                it ->
+                    new RowSheet.Table(
+                        RowPrinter.freeId(
+                            Identifiers.ofFunction(it.function()), id -> !ids.add(id)),
+                        List.of(it)))
             .toList());
   }
 
   /** The rows that pass on a version, with their results. */
   private static RowSheet recorded(OpenLibrary library, RowSheet sheet) {
     Draft printed = withHeader(library.print(sheet));
-    RowRecording recording = RowRecording.of(new LibraryTrial(library, printed), printed, Set.copyOf(printed.text().tests()));
+    RowRecording recording =
+        RowRecording.of(
+            new LibraryTrial(library, printed), printed, Set.copyOf(printed.text().tests()));
     return sheet.with(
         sheet.tables().stream()
             .filter(it -> recording.trial().slots().containsKey(it.name()))
             .map(
                 it ->
-                    it.with(recording.of(it.name()).stream().filter(Optional::isPresent).map(it.entries().getFirst()::expecting).toList()))
+                    it.with(
+                        recording.of(it.name()).stream()
+                            .filter(Optional::isPresent)
+                            .map(it.entries().getFirst()::expecting)
+                            .toList()))
             .toList());
   }
 
   /** By the name of some calls, the fault in which they end. */
-  private static Map<String, TestOutcome.Difference> faults(OpenLibrary library, SequencedMap<String, LibraryCalls> calls)
-      throws IOException {
+  private static Map<String, TestOutcome.Difference> faults(
+      OpenLibrary library, SequencedMap<String, LibraryCalls> calls) throws IOException {
     Map<String, TestOutcome.Difference> all = new HashMap<>();
     FaultRun.of(library.buildChecked(library.printCalls(calls)))
         .forEach(
             (finding, runs) ->
                 runs.stream()
-                    .filter(it -> it.passed().filter(each -> each.site().fault().isAlwaysTolerated()).isEmpty())
+                    .filter(
+                        it ->
+                            it.passed()
+                                .filter(each -> each.site().fault().isAlwaysTolerated())
+                                .isEmpty())
                     .findFirst()
                     .ifPresent(
                         run -> {
-                          String line = run.frames().stream().findFirst().map(it -> " at line " + it.line()).orElse("");
-                          all.put(finding.replaceFirst("^finding_", ""), new TestOutcome.Difference("", "a normal return", run.kind().label() + line));
+                          String line =
+                              run.frames().stream()
+                                  .findFirst()
+                                  .map(it -> " at line " + it.line())
+                                  .orElse("");
+                          all.put(
+                              finding.replaceFirst("^finding_", ""),
+                              new TestOutcome.Difference(
+                                  "", "a normal return", run.kind().label() + line));
                         }));
     return all;
   }

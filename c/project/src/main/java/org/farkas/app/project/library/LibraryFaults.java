@@ -78,7 +78,9 @@ record LibraryFaults(OpenLibrary library) {
         .forEach(
             it ->
                 tests.put(
-                    Identifiers.ofFunction(it.function()) + "_" + it.scenario().id().substring(0, 6),
+                    Identifiers.ofFunction(it.function())
+                        + "_"
+                        + it.scenario().id().substring(0, 6),
                     it));
     if (tests.isEmpty()) {
       return List.of();

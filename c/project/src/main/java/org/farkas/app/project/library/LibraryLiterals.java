@@ -16,7 +16,8 @@ import org.jspecify.annotations.NullMarked;
 /** The literals in the sources of a library, and the members that each of its functions names. */
 @NullMarked
 final class LibraryLiterals {
-  private static final Pattern NUMBER = Pattern.compile("(0[xX]\\p{XDigit}{1,8}|[1-9]\\d{0,9})[uUlL]*");
+  private static final Pattern NUMBER =
+      Pattern.compile("(0[xX]\\p{XDigit}{1,8}|[1-9]\\d{0,9})[uUlL]*");
   private static final Pattern CHARACTER = Pattern.compile("'[ -&(-\\[\\]-~]'");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"\\n]{2,200})\"");
 

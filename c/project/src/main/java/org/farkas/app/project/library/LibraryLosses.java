@@ -53,7 +53,12 @@ final class LibraryLosses {
 
   private List<LibraryFunnel.Function> functions(Collection<Row> rows) {
     Function<Integer, String> name = it -> library.api().operations().get(it).name();
-    Set<String> called = rows.stream().flatMap(it -> it.steps().stream()).map(Step::operation).map(name).collect(Collectors.toSet());
+    Set<String> called =
+        rows.stream()
+            .flatMap(it -> it.steps().stream())
+            .map(Step::operation)
+            .map(name)
+            .collect(Collectors.toSet());
     Set<String> succeeded =
         rows.stream()
             .flatMap(it -> it.successes().stream())

@@ -116,7 +116,9 @@ final class LibraryRecord {
             it ->
                 it.entries().stream()
                     .filter(each -> each.name().equals(test))
-                    .flatMap(each -> CompactScenario.read(each.scenario(), it.function().name()).stream()))
+                    .flatMap(
+                        each ->
+                            CompactScenario.read(each.scenario(), it.function().name()).stream()))
         .toList();
   }
 
@@ -135,7 +137,8 @@ final class LibraryRecord {
   }
 
   private static SuiteRecord.Entry entry(String test, String function, Scenario scenario) {
-    return new SuiteRecord.Entry(test, scenario.id(), "", CompactScenario.write(scenario, function));
+    return new SuiteRecord.Entry(
+        test, scenario.id(), "", CompactScenario.write(scenario, function));
   }
 
   /** Whether the suite has a row with this scenario, or the team has deleted it. */

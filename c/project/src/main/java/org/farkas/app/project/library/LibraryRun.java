@@ -201,7 +201,9 @@ final class LibraryRun {
       each.row.probe().goals().stream().forEach(goals::set);
       all.add(new ReachedStates.Reaching(each.calls, goals));
     }
-    if (stored.isPresent() && context.options().writesSuites() && !new CommittedFolder(context.options().out()).exists()) {
+    if (stored.isPresent()
+        && context.options().writesSuites()
+        && !new CommittedFolder(context.options().out()).exists()) {
       slots.forEach(
           (test, own) ->
               record.scenariosOf(test).stream()
@@ -320,7 +322,11 @@ final class LibraryRun {
     tests.retainAll(failed.keySet());
     if (!tests.isEmpty()) {
       CommittedRows rows = new CommittedRows(trial, suite, tests);
-      failed.replaceAll((test, why) -> rows.differences(test).isEmpty() ? why : ShortList.of(rows.differences(test), MAX_LISTED_ROWS));
+      failed.replaceAll(
+          (test, why) ->
+              rows.differences(test).isEmpty()
+                  ? why
+                  : ShortList.of(rows.differences(test), MAX_LISTED_ROWS));
     }
   }
 
@@ -341,9 +347,7 @@ final class LibraryRun {
       return trial.run(suite);
     } catch (DiagnosticException e) {
       Draft support =
-          library
-              .print(RowSheet.EMPTY)
-              .laidOutLike(Optional.of(suite), /* keepsSource= */ false);
+          library.print(RowSheet.EMPTY).laidOutLike(Optional.of(suite), /* keepsSource= */ false);
       Draft repaired =
           suite.merged(
               support,
@@ -424,7 +428,10 @@ final class LibraryRun {
     Set<String> scenarios = new HashSet<>();
     List<Row> rows =
         found.rows().all().stream()
-            .filter(it -> !it.shows().isEmpty() && !record.knows(source.functionOf(it), source.scenarioOf(it)))
+            .filter(
+                it ->
+                    !it.shows().isEmpty()
+                        && !record.knows(source.functionOf(it), source.scenarioOf(it)))
             .filter(it -> scenarios.add(it.fixtureSize() + source.scenarioOf(it).id()))
             .toList();
     faults.addAll(found.faults());
@@ -433,11 +440,14 @@ final class LibraryRun {
       return;
     }
     NewRows fresh = new NewRows(library, trial, variation, suite, team);
-    NewRows.Delivery delivery = fresh.deliver(NewRows.print(source, rows, suite.text(), false, library.checksLeaks()));
+    NewRows.Delivery delivery =
+        fresh.deliver(NewRows.print(source, rows, suite.text(), false, library.checksLeaks()));
     LibraryTrial.Result tried = delivery.tried();
     // A committed test may be the cause. It stays, and its build confines it.
     List<RefusedCall> refused =
-        tried.refused().isEmpty() || suite.text().tests().isEmpty() ? tried.refused() : trial.runNew(fresh.printed(delivery.sheet())).refused();
+        tried.refused().isEmpty() || suite.text().tests().isEmpty()
+            ? tried.refused()
+            : trial.runNew(fresh.printed(delivery.sheet())).refused();
     Optional<String> obstacle =
         refused.stream()
             .map(RefusedCall::reason)
@@ -447,7 +457,10 @@ final class LibraryRun {
                     slots.keySet().stream()
                         .filter(it -> !tried.slots().containsKey(it))
                         .findFirst()
-                        .map(it -> "beside them, the older %s %.300s".formatted(it, tried.causeOf(it))));
+                        .map(
+                            it ->
+                                "beside them, the older %s %.300s"
+                                    .formatted(it, tried.causeOf(it))));
     if (obstacle.isPresent()) {
       undeliveredTests += rows.size();
       warn("gets no new tests, because " + obstacle.get());
@@ -459,19 +472,30 @@ final class LibraryRun {
       for (RowSheet.Entry each : table.entries()) {
         Scenario scenario = source.scenarioOf(each.row());
         record.add(table.name(), each.function(), scenario);
-        added.add(new Added(table.name(), each.function(), each.row(), new LibraryCalls(scenario, each.row().has(Row.Trait.USES_FOLDER))));
+        added.add(
+            new Added(
+                table.name(),
+                each.function(),
+                each.row(),
+                new LibraryCalls(scenario, each.row().has(Row.Trait.USES_FOLDER))));
       }
     }
     undeliveredTests += fresh.losses.size();
     if (!fresh.losses.isEmpty()) {
       warn(
           "loses %d of %d new rows in their trial. %.300s%s"
-              .formatted(fresh.losses.size(), rows.size(), fresh.losses.getFirst(), fresh.losses.size() > 1 ? "; --verbose shows the others" : ""));
+              .formatted(
+                  fresh.losses.size(),
+                  rows.size(),
+                  fresh.losses.getFirst(),
+                  fresh.losses.size() > 1 ? "; --verbose shows the others" : ""));
     }
   }
 
   private void warn(String problem) {
-    context.user().note("warning: test_%s %s".formatted(library.unit, context.layout().portable(problem)));
+    context
+        .user()
+        .note("warning: test_%s %s".formatted(library.unit, context.layout().portable(problem)));
   }
 
   /** The record comes last. */

@@ -101,16 +101,23 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
         mutants,
         needsTest,
         new LibrarySearch.Material(
-        Stream.concat(own.strings.stream(), library.examples().strings.stream())
-            .filter(it -> !it.isEmpty() && it.length() <= MAX_WORD)
-            .distinct()
-            .toList(),
-        Stream.of(given, headers.stream().flatMap(LibraryLiterals::examplesIn), library.examples().strings.stream(), texts.samples())
-            .flatMap(it -> it)
-            .filter(it -> !it.isEmpty())
-            .distinct()
-            .limit(MAX_SAMPLES)
-            .toList(), own.numbers, library.examples().members, own::membersOf),
+            Stream.concat(own.strings.stream(), library.examples().strings.stream())
+                .filter(it -> !it.isEmpty() && it.length() <= MAX_WORD)
+                .distinct()
+                .toList(),
+            Stream.of(
+                    given,
+                    headers.stream().flatMap(LibraryLiterals::examplesIn),
+                    library.examples().strings.stream(),
+                    texts.samples())
+                .flatMap(it -> it)
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .limit(MAX_SAMPLES)
+                .toList(),
+            own.numbers,
+            library.examples().members,
+            own::membersOf),
         Stream.concat(
                 stored,
                 library.callOrders().map(it -> LibraryCalls.scenario(it, new LinkedHashMap<>())))

@@ -67,7 +67,13 @@ final class LibraryTrial {
       Map<Integer, String> checkedRows) {
     static Result empty() {
       return new Result(
-          new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>(), new HashMap<>(), new HashMap<>());
+          new TreeMap<>(),
+          new TreeMap<>(),
+          new TreeMap<>(),
+          new TreeMap<>(),
+          new ArrayList<>(),
+          new HashMap<>(),
+          new HashMap<>());
     }
 
     /** Why a test has not passed, as the rest of a sentence that starts with its name. */
@@ -149,7 +155,10 @@ final class LibraryTrial {
                   line ->
                       RefusedCall.of(line)
                           .map(result.refused::add)
-                          .orElseGet(() -> RowLines.take(line, result.rows) || take(line, slots, unexpected)));
+                          .orElseGet(
+                              () ->
+                                  RowLines.take(line, result.rows)
+                                      || take(line, slots, unexpected)));
       BuildErrors.in(text, outcome.output())
           .forEach(
               (piece, error) ->

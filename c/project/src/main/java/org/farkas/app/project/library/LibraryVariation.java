@@ -41,15 +41,24 @@ final class LibraryVariation {
         some ->
             library.printPlain(
                 sheet.with(
-                    IntStream.range(0, some.size()).mapToObj(i -> new RowSheet.Table(Integer.toString(i + 1), List.of(some.get(i)))).toList()));
+                    IntStream.range(0, some.size())
+                        .mapToObj(
+                            i -> new RowSheet.Table(Integer.toString(i + 1), List.of(some.get(i))))
+                        .toList()));
     Optional<List<StableTests.Verdict<RowSheet.Entry>>> verdicts;
     try (var _ = Activity.DELIVERY.start()) {
       if (trial == null) {
-        trial = new VariedTrial(library.plainCompiler(), printer.apply(tests.subList(0, 1)), plainObjects);
+        trial =
+            new VariedTrial(
+                library.plainCompiler(), printer.apply(tests.subList(0, 1)), plainObjects);
         trial.noteCalls(library.callsOfHeaders());
       }
       verdicts =
-          new StableTests<RowSheet.Entry>(trial, printer, (row, hides) -> row.expecting(row.expected().filter(hides.negate()))).of(tests);
+          new StableTests<RowSheet.Entry>(
+                  trial,
+                  printer,
+                  (row, hides) -> row.expecting(row.expected().filter(hides.negate())))
+              .of(tests);
     }
     if (verdicts.isEmpty()) {
       library

@@ -184,8 +184,8 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
   record Suspects(RowPrinter.Source source, List<Row> rows) {}
 
   /**
-   * The rows that may differ. If the versions do not fit one program, these are
-   * all rows of the old one, apart from those with a number that may mean something else now.
+   * The rows that may differ. If the versions do not fit one program, these are all rows of the old
+   * one, apart from those with a number that may mean something else now.
    */
   Suspects search(Request request) throws IOException {
     LibrarySeeds seeds = new LibrarySeeds(old, texts);
@@ -214,7 +214,11 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
         it ->
             (together || (called(it).stream().anyMatch(request.affected()) && namesEnumerators(it)))
                 && called(it).stream().noneMatch(name -> name.startsWith("farkas_fail_"));
-    return new Suspects(found.source(), found.rows().all().stream().filter(it -> isSuspect.test(found.source().scenarioOf(it))).toList());
+    return new Suspects(
+        found.source(),
+        found.rows().all().stream()
+            .filter(it -> isSuspect.test(found.source().scenarioOf(it)))
+            .toList());
   }
 
   /** Where constants have moved, a bare number does not mean the same in both versions. */

@@ -19,7 +19,9 @@ import org.farkas.library.text.RowSheet;
 import org.farkas.rows.Row;
 import org.jspecify.annotations.NullMarked;
 
-/** Prints new rows, lets the real program give their expected texts, and merges them into a suite. */
+/**
+ * Prints new rows, lets the real program give their expected texts, and merges them into a suite.
+ */
 @NullMarked
 final class NewRows {
   /** Each round costs two builds of the suite. */
@@ -37,7 +39,12 @@ final class NewRows {
   /** The rows that are left, and the trial of the suite with them. */
   record Delivery(RowSheet sheet, Draft suite, LibraryTrial.Result tried) {}
 
-  NewRows(OpenLibrary library, LibraryTrial trial, LibraryVariation variation, Draft old, Ownership team) {
+  NewRows(
+      OpenLibrary library,
+      LibraryTrial trial,
+      LibraryVariation variation,
+      Draft old,
+      Ownership team) {
     this.library = library;
     this.trial = trial;
     this.variation = variation;
@@ -46,17 +53,25 @@ final class NewRows {
   }
 
   /** The rows in the words of a suite that may have some of their pieces already. */
-  static RowSheet print(RowPrinter.Source source, List<Row> rows, SuiteText suite, boolean isInstalled, boolean checksLeaks) {
+  static RowSheet print(
+      RowPrinter.Source source,
+      List<Row> rows,
+      SuiteText suite,
+      boolean isInstalled,
+      boolean checksLeaks) {
     Set<String> words = suite.words();
     Set<String> codes = suite.support().map(suite::stampOf).collect(Collectors.toSet());
     return RowPrinter.print(
         source,
         rows,
         new RowPrinter.Target(
-            isInstalled, checksLeaks, words::contains, it -> words.contains(it.name()) && !codes.containsAll(stampsOf(it))));
+            isInstalled,
+            checksLeaks,
+            words::contains,
+            it -> words.contains(it.name()) && !codes.containsAll(stampsOf(it))));
   }
 
-    private static List<String> stampsOf(RowSheet.Piece piece) {
+  private static List<String> stampsOf(RowSheet.Piece piece) {
     SuiteText alone = new SuiteText(Map.of("piece.c", piece.text()));
     return alone.support().map(alone::stampOf).toList();
   }
@@ -71,7 +86,12 @@ final class NewRows {
         ? printed
         : old.merged(
             printed,
-            new SuiteMerge.Request(Set.copyOf(printed.text().tests()), Set.of(), Map.of(), team.code(), SuiteMerge.Support.UPDATE));
+            new SuiteMerge.Request(
+                Set.copyOf(printed.text().tests()),
+                Set.of(),
+                Map.of(),
+                team.code(),
+                SuiteMerge.Support.UPDATE));
   }
 
   private static Set<String> names(RowSheet sheet) {
@@ -83,10 +103,17 @@ final class NewRows {
     RowSheet sheet = first;
     for (int round = 1; ; round++) {
       RowRecording recording = RowRecording.of(trial, merged(sheet), names(sheet));
-      boolean isLast = round == MAX_ROUNDS || !recording.trial().refused().isEmpty() || library.context.whole().cancelled();
+      boolean isLast =
+          round == MAX_ROUNDS
+              || !recording.trial().refused().isEmpty()
+              || library.context.whole().cancelled();
       Set<String> taken = new HashSet<>(names(sheet));
       taken.addAll(old.text().words());
-      RowSheet next = sheet.with(sheet.tables().stream().flatMap(it -> recorded(it, recording, isLast, taken)).toList());
+      RowSheet next =
+          sheet.with(
+              sheet.tables().stream()
+                  .flatMap(it -> recorded(it, recording, isLast, taken))
+                  .toList());
       boolean needsRun = next.tables().stream().anyMatch(it -> !hasPassedWhole(it, recording));
       sheet = next;
       if (!needsRun) {
@@ -96,30 +123,48 @@ final class NewRows {
   }
 
   private static boolean hasPassedWhole(RowSheet.Table table, RowRecording recording) {
-    return recording.trial().slots().containsKey(table.name()) && recording.of(table.name()).size() == table.entries().size();
+    return recording.trial().slots().containsKey(table.name())
+        && recording.of(table.name()).size() == table.entries().size();
   }
 
   /** A test with its results. Of one that has failed, the rows that deserve another run. */
-  private Stream<RowSheet.Table> recorded(RowSheet.Table table, RowRecording recording, boolean isLast, Set<String> taken) {
+  private Stream<RowSheet.Table> recorded(
+      RowSheet.Table table, RowRecording recording, boolean isLast, Set<String> taken) {
     List<Optional<String>> results = recording.of(table.name());
     List<RowSheet.Entry> entries = table.entries();
     String cause = recording.trial().causeOf(table.name());
     int end = recording.ends().getOrDefault(table.name(), 0);
     if (recording.trial().slots().containsKey(table.name()) && end == entries.size()) {
-      return Stream.of(table.with(IntStream.range(0, end).mapToObj(i -> entries.get(i).expecting(results.get(i))).toList()));
+      return Stream.of(
+          table.with(
+              IntStream.range(0, end)
+                  .mapToObj(i -> entries.get(i).expecting(results.get(i)))
+                  .toList()));
     } else if (isLast || entries.size() == 1) {
       entries.forEach(it -> lose(it, cause));
       return Stream.empty();
-    } else if (end < entries.size() && !recording.trial().notBuilt().containsKey(table.name()) && recording.ends().containsKey(table.name()) && end > 0) {
+    } else if (end < entries.size()
+        && !recording.trial().notBuilt().containsKey(table.name())
+        && recording.ends().containsKey(table.name())
+        && end > 0) {
       lose(entries.get(end), cause);
-      return Stream.concat(Stream.of(table.with(entries.subList(0, end))), singles(table, entries.subList(end + 1, entries.size()), taken));
+      return Stream.concat(
+          Stream.of(table.with(entries.subList(0, end))),
+          singles(table, entries.subList(end + 1, entries.size()), taken));
     }
     return singles(table, entries, taken);
   }
 
   /** Each row gets a test of its own, so that it can cost only itself. */
-  private static Stream<RowSheet.Table> singles(RowSheet.Table table, List<RowSheet.Entry> entries, Set<String> taken) {
-    return entries.stream().map(it -> new RowSheet.Table(RowPrinter.freeId(table.id(), id -> !taken.add("test_" + id)), List.of(it))).toList().stream();
+  private static Stream<RowSheet.Table> singles(
+      RowSheet.Table table, List<RowSheet.Entry> entries, Set<String> taken) {
+    return entries.stream()
+        .map(
+            it ->
+                new RowSheet.Table(
+                    RowPrinter.freeId(table.id(), id -> !taken.add("test_" + id)), List.of(it)))
+        .toList()
+        .stream();
   }
 
   private void lose(RowSheet.Entry entry, String cause) {
@@ -136,8 +181,11 @@ final class NewRows {
     }
     LibraryTrial.Result again = trial.runNew(suite);
     Map<Boolean, List<RowSheet.Table>> passed =
-        sheet.tables().stream().collect(Collectors.partitioningBy(it -> again.slots().containsKey(it.name())));
-    passed.getOrDefault(false, List.of()).forEach(table -> table.entries().forEach(it -> lose(it, again.causeOf(table.name()))));
+        sheet.tables().stream()
+            .collect(Collectors.partitioningBy(it -> again.slots().containsKey(it.name())));
+    passed
+        .getOrDefault(false, List.of())
+        .forEach(table -> table.entries().forEach(it -> lose(it, again.causeOf(table.name()))));
     RowSheet left = sheet.with(passed.getOrDefault(true, List.of()));
     return new Delivery(left, merged(left), again);
   }

@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.scope.TestFiles;
 import org.farkas.app.project.sources.PlainFolder;
@@ -40,6 +42,14 @@ final class ProjectTexts {
 
   private static final Pattern OF_USERS =
       Pattern.compile("(?i)(.*/)?(\\w*(example|sample|demo|fuzz|corpus|data)\\w*/.*|readme[^/]*)");
+
+  /** So many files with one ending in a folder are a collection of inputs, whatever its name is. */
+  private static final int LEAST_COLLECTED = 12;
+
+  private static final Pattern NO_DATA =
+      Pattern.compile(
+          "(?i)[^/]*|(.*/)?[^./]*|(.*/)?(docs?|man|build\\w*)/.*|.*\\.(md|rst|txt|m4|[1-8]|[ad]|s|asm|in[cl]|[it]pp|js|java|cs|go|rs|log|crt|env|conf|cfg)");
+
   private static final Pattern CODE =
       Pattern.compile("(?i).*(\\.([ch](c|h|pp|xx)?|toml)|readme[^/]*)");
   private static final Pattern BUILD =
@@ -76,8 +86,22 @@ final class ProjectTexts {
                     && !PlainFolder.isOutput(it)),
         it -> files.add(root.relativize(it)));
     files.sort(Comparator.naturalOrder());
+    Map<String, Long> alike =
+        files.stream().collect(Collectors.groupingBy(ProjectTexts::kindOf, Collectors.counting()));
+    Predicate<Path> isCollected =
+        it ->
+            alike.getOrDefault(kindOf(it), 0L) >= LEAST_COLLECTED
+                && !TestFiles.isTest(it)
+                && isSample(it.toString())
+                && !NO_DATA.matcher(it.toString()).matches();
     unignored.addAll(
-        GitIgnore.unignored(root, files.stream().filter(it -> isOfUsers(it.toString())).toList()));
+        GitIgnore.unignored(
+            root, files.stream().filter(isCollected.or(it -> isOfUsers(it.toString()))).toList()));
+  }
+
+  /** The folder and the ending of a file. */
+  private static String kindOf(Path file) {
+    return file.toString().replaceFirst("[^/]*?(\\.[^./]*)?$", "*$1");
   }
 
   private List<String> read(List<Path> candidates, Predicate<String> wanted) {

@@ -91,9 +91,7 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
 
   /** A few tests that reach the decisions with open targets. */
   private SequencedMap<String, LibraryCalls> choose(
-      List<Reaching> tests,
-      List<LibraryObject.Marked> open,
-      BitSet covered) {
+      List<Reaching> tests, List<LibraryObject.Marked> open, BitSet covered) {
     BitSet left = new BitSet();
     open.forEach(
         file ->
@@ -104,7 +102,9 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
     SequencedMap<String, LibraryCalls> chosen = new LinkedHashMap<>();
     while (chosen.size() < MAX_TESTS) {
       Optional<Reaching> best =
-          tests.stream().filter(it -> it.slots.intersects(left)).max(Comparator.comparingInt(it -> shared(it.slots, left)));
+          tests.stream()
+              .filter(it -> it.slots.intersects(left))
+              .max(Comparator.comparingInt(it -> shared(it.slots, left)));
       if (best.isEmpty()) {
         break;
       }

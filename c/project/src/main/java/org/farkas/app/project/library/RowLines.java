@@ -64,12 +64,20 @@ final class RowLines {
 
   /** The line of a row in the text, from 1. */
   long lineOf(int row) {
-    return 1 + source.substring(0, tokens.start(lines.get(row).name)).chars().filter(it -> it == '\n').count();
+    return 1
+        + source
+            .substring(0, tokens.start(lines.get(row).name))
+            .chars()
+            .filter(it -> it == '\n')
+            .count();
   }
 
   String callOf(int row) {
     Line line = lines.get(row);
-    return source.substring(tokens.start(line.name + 2), tokens.start(line.comma)).strip().replaceAll("\\s*\\R\\s*", " ");
+    return source
+        .substring(tokens.start(line.name + 2), tokens.start(line.comma))
+        .strip()
+        .replaceAll("\\s*\\R\\s*", " ");
   }
 
   /** The expected text as it is written, with the pieces of a split literal joined. */
@@ -77,7 +85,11 @@ final class RowLines {
     Line line = lines.get(row);
     return IntStream.range(line.comma + 1, line.close)
         .mapToObj(tokens::text)
-        .reduce((one, next) -> one.endsWith("\"") && next.startsWith("\"") ? one.substring(0, one.length() - 1) + next.substring(1) : one + next)
+        .reduce(
+            (one, next) ->
+                one.endsWith("\"") && next.startsWith("\"")
+                    ? one.substring(0, one.length() - 1) + next.substring(1)
+                    : one + next)
         .orElse("");
   }
 
@@ -97,8 +109,12 @@ final class RowLines {
     for (int i = lines.size() - 1; i >= 0; i--) {
       Line line = lines.get(i);
       String expected = source.substring(tokens.start(line.comma), tokens.start(line.close));
-      text.replace(tokens.start(line.comma), tokens.start(line.close), expected.replaceAll("[^\\n]", ""));
-      text.replace(tokens.start(line.name), tokens.end(line.name + 1), "FARKAS_RECORD(%d, ".formatted(first + i));
+      text.replace(
+          tokens.start(line.comma), tokens.start(line.close), expected.replaceAll("[^\\n]", ""));
+      text.replace(
+          tokens.start(line.name),
+          tokens.end(line.name + 1),
+          "FARKAS_RECORD(%d, ".formatted(first + i));
     }
     return text.toString();
   }
@@ -110,9 +126,12 @@ final class RowLines {
       Line line = lines.get(i);
       String result = results.get(i);
       if (result != null && line.comma + 1 < line.close) {
-        text.replace(tokens.start(line.comma + 1), tokens.end(line.close - 1), RowSheet.literal(result));
+        text.replace(
+            tokens.start(line.comma + 1), tokens.end(line.close - 1), RowSheet.literal(result));
       } else if (result != null) {
-        text.insert(tokens.start(line.close), (line.comma == line.close ? ", " : "") + RowSheet.literal(result));
+        text.insert(
+            tokens.start(line.close),
+            (line.comma == line.close ? ", " : "") + RowSheet.literal(result));
       }
     }
     return text.toString();
@@ -120,6 +139,12 @@ final class RowLines {
 
   /** What a user is told about a row that has another result. */
   String difference(String file, long firstLine, int row, String result) {
-    return "%s:%d: %s is %s, expected %s".formatted(file, firstLine + lineOf(row) - 1, callOf(row), RowSheet.quoted(result), literalOf(row));
+    return "%s:%d: %s is %s, expected %s"
+        .formatted(
+            file,
+            firstLine + lineOf(row) - 1,
+            callOf(row),
+            RowSheet.quoted(result),
+            literalOf(row));
   }
 }

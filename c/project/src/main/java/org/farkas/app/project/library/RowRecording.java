@@ -17,7 +17,10 @@ import org.jspecify.annotations.NullMarked;
  * @param ends by test, how many of its rows have printed a result in both runs
  */
 @NullMarked
-record RowRecording(LibraryTrial.Result trial, Map<String, List<Optional<String>>> results, Map<String, Integer> ends) {
+record RowRecording(
+    LibraryTrial.Result trial,
+    Map<String, List<Optional<String>>> results,
+    Map<String, Integer> ends) {
   static RowRecording of(LibraryTrial trial, Draft suite, Set<String> tests) {
     Map<String, Integer> firsts = new HashMap<>();
     Map<String, Integer> counts = new HashMap<>();
@@ -37,15 +40,34 @@ record RowRecording(LibraryTrial.Result trial, Map<String, List<Optional<String>
                   return rows.recording(first);
                 });
     Map<String, String> files = text.texts();
-    files.replaceAll((name, each) -> name.endsWith(".h") ? each : RowLines.RECORDING + each.replaceFirst("^\u00ef\u00bb\u00bf", ""));
+    files.replaceAll(
+        (name, each) ->
+            name.endsWith(".h")
+                ? each
+                : RowLines.RECORDING + each.replaceFirst("^\u00ef\u00bb\u00bf", ""));
     LibraryTrial.Result result = trial.runNew(suite.with(new SuiteText(files)));
     Map<String, List<Optional<String>>> results = new HashMap<>();
     Map<String, Integer> ends = new HashMap<>();
     firsts.forEach(
         (test, first) -> {
-          List<Integer> numbers = IntStream.range(first, first + counts.getOrDefault(test, 0)).boxed().toList();
-          results.put(test, numbers.stream().map(it -> Optional.ofNullable(result.rows().get(it)).filter(each -> each.equals(result.checkedRows().get(it)))).toList());
-          ends.put(test, (int) numbers.stream().takeWhile(it -> result.rows().containsKey(it) && result.checkedRows().containsKey(it)).count());
+          List<Integer> numbers =
+              IntStream.range(first, first + counts.getOrDefault(test, 0)).boxed().toList();
+          results.put(
+              test,
+              numbers.stream()
+                  .map(
+                      it ->
+                          Optional.ofNullable(result.rows().get(it))
+                              .filter(each -> each.equals(result.checkedRows().get(it))))
+                  .toList());
+          ends.put(
+              test,
+              (int)
+                  numbers.stream()
+                      .takeWhile(
+                          it ->
+                              result.rows().containsKey(it) && result.checkedRows().containsKey(it))
+                      .count());
         });
     return new RowRecording(result, results, ends);
   }

@@ -92,7 +92,8 @@ record SearchRounds(
                                     > seeds.slotsOf(name::equals).cardinality()),
                     time.slice(open.apply(wanted).isEmpty() ? 0 : time.remainingMillis() / 3));
     if (!solved.isEmpty()) {
-      Set<String> tested = added.stream().map(LibraryRun.Added::function).collect(Collectors.toSet());
+      Set<String> tested =
+          added.stream().map(LibraryRun.Added::function).collect(Collectors.toSet());
       found =
           LibrarySearch.run(
               engine,
