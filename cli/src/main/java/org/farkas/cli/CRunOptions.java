@@ -171,7 +171,13 @@ record CRunOptions(
                     settings.all(Options.FIXTURES).stream()
                         .map(LibraryOptions.Fixture::parse)
                         .toList(),
-                    settings.all(Options.TOLERATE).stream().map(FaultSite::parse).toList()));
+                    settings.all(Options.TOLERATE).stream().map(FaultSite::parse).toList(), installs(settings)));
+  }
+
+  /** A stored {@code --install} does not apply to a run of a part of the project. */
+  private boolean installs(Settings settings) {
+    boolean isWhole = !isSourceFile() && !choosesFunctions() && libraryMode(settings) != LibraryOptions.Mode.OFF;
+    return settings.get(Options.INSTALL) && isWhole;
   }
 
   private LibraryOptions.Mode libraryMode(Settings settings) {

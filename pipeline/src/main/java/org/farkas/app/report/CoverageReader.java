@@ -1,5 +1,7 @@
 package org.farkas.app.report;
 
+import org.farkas.report.Strength;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.nio.file.Path;
@@ -220,8 +222,7 @@ final class CoverageReader {
         List.copyOf(warnings),
         List.copyOf(preconditions.values()),
         ProjectChecks.of(project),
-        untested,
-        build,
+        untested, build, project.path("strength").valueStream().flatMap(it -> RecordJson.read(it, Strength.class).stream()).toList(),
         boards.stream().map(board -> board.result(all)).toList(),
         traceability.apply(all));
   }

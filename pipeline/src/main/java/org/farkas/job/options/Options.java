@@ -104,8 +104,8 @@ public final class Options {
               "Accept changed behaviour: rewrite or drop the failing tests.",
               "This also drops the committed tests that no longer apply.");
   public static final Option<Boolean> INSTALL =
-      toggle("install", COMMON, PROJECT, JAVA, SAME_RESULTS)
-          .help("Also write the suites into the Maven or Gradle project.");
+      toggle("install", COMMON, PROJECT, SAME_RESULTS)
+          .help("Also write tests into the project's own test folder and build.");
   public static final Option<Path> OUT =
       declare("out", "FOLDER", Values::path, COMMON, PATH, PROJECT, SAME_RESULTS, DEFAULT_OUT)
           .help("Output folder (default: farkas-out).");

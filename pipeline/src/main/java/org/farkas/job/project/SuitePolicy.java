@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * @param polish whether new tests replace the unedited ones, starting from their inputs
  * @param checks whether it is {@code farkas check}, which changes no suite
  * @param lines only their targets are searched, unless there are none
- * @param ignoresInstalled whether only the Java suites in the output folder run
+ * @param ignoresInstalled whether only the suites in the output folder run
  * @param replayed present if the check is that of {@code farkas replay}, which proves nothing: the
  *     module or class that it runs, or an empty name for all
  */

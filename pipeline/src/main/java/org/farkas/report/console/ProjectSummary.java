@@ -1,5 +1,7 @@
 package org.farkas.report.console;
 
+import org.farkas.report.Strength;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -79,6 +81,7 @@ public final class ProjectSummary {
     total(millis);
     out.append(BuildText.of(report.build(), style));
     lists(gaps);
+    installed();
     return out + RequirementSummary.of(report, style);
   }
 
@@ -133,23 +136,30 @@ public final class ProjectSummary {
     if (report.libraries().isEmpty()) {
       return;
     }
-    long covered = report.modules().stream().mapToLong(ModuleReport::coveredByLibrary).sum();
-    List<String> suites =
-        report.libraries().stream()
-            .filter(it -> !it.passed().isEmpty())
-            .map(LibraryReport::suite)
-            .toList();
-    if (!suites.isEmpty()) {
-      line(
-          "Through the public interface: %s, by %s in %s"
-              .formatted(
-                  Phrases.count(covered, "target"),
-                  Phrases.count(
-                      report.libraries().stream().mapToInt(it -> it.passed().size()).sum(),
-                      "library test"),
-                  ShortList.of(suites, 1)));
-    }
+    Strength.of(report).forEach(it -> line(it.title() + ": " + it.text()));
     funnel(report.libraries().stream().map(LibraryReport::funnel).toList());
+  }
+
+  /** What this run has written outside the output folder. */
+  private void installed() {
+    List<LibraryReport.Installed> all = report.libraries().stream().map(LibraryReport::installed).filter(it -> it.added() > 0).toList();
+    for (LibraryReport.Installed each : all) {
+      line("");
+      line(Printable.line("Installed %s in %s".formatted(Phrases.count(each.added(), each.added() < each.rows() ? "more row" : "row"), each.file())));
+      if (!each.buildLines().isEmpty()) {
+        line(
+            each.buildFile().isEmpty()
+                ? "To run them, add this rule to a Makefile at the root, or the like to your build:"
+                : Printable.line("The project's build has run them, with these new lines in %s:".formatted(each.buildFile())));
+        line("");
+        each.buildLines().lines().forEach(it -> line(it.startsWith("\t") ? "\t" + Printable.line(it.strip()) : Printable.line(it)));
+      }
+    }
+    if (all.stream().anyMatch(it -> it.added() == it.rows())) {
+      line("");
+      line("These rows need no Farkas. You can commit them with their header and the build lines,");
+      line("and ignore the output folder.");
+    }
   }
 
   private void funnel(List<LibraryFunnel> funnels) {

@@ -1,5 +1,7 @@
 package org.farkas.report.coverage;
 
+import org.farkas.report.Strength;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * @param preconditions what callers must ensure, each with its place
  * @param checks the requirements of a project run, and its failures
  * @param untested the code that a project run has not tested; its targets are in the files too
+ * @param strength of each kind of tests, if the run has library tests
  * @param boards the stored runs on boards
  */
 @NullMarked
@@ -27,7 +30,7 @@ public record Coverage(
     List<String> preconditions,
     List<Check> checks,
     List<Omission> untested,
-    BuildReport build,
+    BuildReport build, List<Strength> strength,
     List<BoardResult> boards,
     Traceability traceability) {
 
@@ -69,9 +72,7 @@ public record Coverage(
         warnings,
         preconditions,
         checks,
-        untested,
-        build,
-        boards,
+        untested, build, strength, boards,
         traceability);
   }
 

@@ -1,5 +1,7 @@
 package org.farkas.report.json;
 
+import org.farkas.report.Strength;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.stream.Stream;
@@ -52,6 +54,7 @@ public final class ProjectJson {
     }
     if (!report.libraries().isEmpty()) {
       RecordJson.write(json, "libraries", report.libraries());
+ RecordJson.write(json, "strength", Strength.of(report));
     }
     RecordJson.write(json, "failures", report.failures());
     JsonText.objects(json, "untested", report.untested(), this::untested);

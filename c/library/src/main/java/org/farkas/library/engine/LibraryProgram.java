@@ -76,6 +76,11 @@ public final class LibraryProgram {
     join(own, joined);
   }
 
+  /** The flags for the other libraries that it needs. */
+  public List<String> libraries() {
+    return libraries;
+  }
+
   private void change(Path object, String option, Stream<String> lines) throws IOException {
     Path list = Files.write(scratch.resolve("symbols.txt"), lines.sorted().toList());
     require(

@@ -151,7 +151,7 @@ public final class RowPrinter {
         row.has(Row.Trait.KEEPS_BLOCKS) && target.checksLeaks
             ? "KEEPING_MEMORY(%s)".formatted(call)
             : call;
-    return row.has(Row.Trait.USES_FOLDER) && !target.isInstalled
+    return row.has(Row.Trait.USES_FOLDER)
         ? "IN_FOLDER(%s)".formatted(text)
         : text;
   }

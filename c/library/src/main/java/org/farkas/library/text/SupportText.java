@@ -1,5 +1,7 @@
 package org.farkas.library.text;
 
+import org.farkas.library.engine.SystemStubs;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -251,5 +253,23 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
         ? "%s = %s; memcpy(farkas_out->pointer, &farkas_made, sizeof farkas_made);"
             .formatted(api.declare(result.declared(), "farkas_made"), value)
         : "farkas_out->%s = %s;".formatted(member(result), value);
+  }
+
+
+  /** The fakes and helpers that an installed file may need. Its calls reach the real system. */
+  public InstalledText installed(String includes) {
+    Set<String> missing =
+        api.fakes().stream().filter(it -> it.isStub() && !SystemStubs.isStub(it.label())).map(FakeFunction::name).collect(Collectors.toSet());
+    return new InstalledText(
+        false,
+        includes,
+        words ->
+            InstalledText.part("heap.c")
+                + part("items", true)
+                + part("streams", true)
+                + shared(false, words::contains)
+                + ListAdapter.of(api).stream().map(it -> it.definition(call -> call)).collect(Collectors.joining()),
+        missing,
+        resets());
   }
 }

@@ -141,12 +141,12 @@ public final class ViewLearner {
   }
 
   private boolean readsPlainField(ViewPart getter) {
-    return !descends(getter)
-        && api.operations()
-            .get(getter.operation())
-            .cpp()
-            .filter(it -> it.form() instanceof CallForm.Field)
-            .isPresent();
+    return !descends(getter) && isField(getter);
+  }
+
+  private boolean isField(ViewPart part) {
+    return part.kind() == ViewPart.Kind.GETTER
+        && api.operations().get(part.operation()).cpp().filter(it -> it.form() instanceof CallForm.Field).isPresent();
   }
 
   private List<ViewPart> partsOf(int type) {
@@ -323,8 +323,7 @@ public final class ViewLearner {
               || trials.getFirst().part().kind() == ViewPart.Kind.MEMBER;
       boolean isIdle = each.variety() == 1 && each.values() > 0 && hashes.size() >= MANY_PROBES;
       boolean isLoop = !each.part().isSingle() && each.part().kind() != ViewPart.Kind.SPARSE;
-      if ((each.values() > 0 || isMember || isLoop)
-          && isNew
+      if ((each.values() > 0 || each.part().isSingle() || isLoop) && isNew
           && !isIdle
           && !(isItemLoop && hasItemLoop)) {
         kept.add(each);
@@ -354,10 +353,7 @@ public final class ViewLearner {
     List<ViewPart> descents =
         trials.stream()
             .filter(it -> descends(it.part()))
-            .filter(
-                it ->
-                    it.values() > 0
-                        || it.part().headSize() > 0
+            .filter(it -> it.values() > 0 || isField(it.part()) || it.part().headSize() > 0
                         || it.part()
                             .singles()
                             .anyMatch(

@@ -340,6 +340,9 @@ public final class CProject implements Project, AutoCloseable {
     order = ModuleOrder.of(modules, layout, left);
     ProjectJob.Outcome outcome = new ProjectJob(this, left, user, whole).run();
     ExitStatus status = outcome.status().and(header);
+    for (DiagnosticException each : whole.cancelled() ? List.<DiagnosticException>of() : ProjectLibraries.installErrors(libraryOptions, options, libraries())) {
+      status = status.and(user.failed("", each));
+    }
     if (outcome.report().failures().isEmpty() && !whole.cancelled()) {
       UnusedRequests.noteUnknownAllocators(this, sources);
       for (DiagnosticException each : UnusedRequests.of(modules)) {
@@ -399,7 +402,7 @@ public final class CProject implements Project, AutoCloseable {
 
   @Override
   public List<LibraryReport> libraries() {
-    return libraries.map(Libraries.Result::reports).orElse(List.of());
+    return libraries.map(Libraries.Result::finalReports).orElse(List.of());
   }
 
   @Override

@@ -69,7 +69,7 @@ final class ProjectInventory {
   private final Set<Path> tentative = new HashSet<>();
 
   private final Set<Path> guessed = new HashSet<>();
-  private final CProject.Selection selection;
+  final CProject.Selection selection;
   private final Function<Path, List<String>> typed;
   private BuildDescription build;
 

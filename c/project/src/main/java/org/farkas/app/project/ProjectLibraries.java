@@ -1,5 +1,10 @@
 package org.farkas.app.project;
 
+import org.farkas.app.project.buildsystem.TrialBuild;
+import org.farkas.base.DiagnosticException;
+import org.farkas.report.LibraryReport;
+import org.farkas.report.coverage.Printable;
+
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +51,7 @@ final class ProjectLibraries {
                         it,
                         wishes.fixtures()
                             + " "
-                            + wishes.tolerated()
+                            + wishes.tolerated() + (wishes.installs() ? " install" : "")
                             + " "
                             + options.askedMillis()));
     Optional<LibraryAttempt> attempt = possible.filter(it -> !it.wasMade());
@@ -119,7 +124,8 @@ final class ProjectLibraries {
             project.all.stream().map(ModuleSource::name).collect(Collectors.toSet()),
             project.tree.isPresent(),
             it -> open(project, linkable(project).getOrDefault(it.file(), it)),
-            project.linked.readings),
+            project.linked.readings,
+            new TrialBuild.Setup(project.root(), project.inventory.build().origin(), project.inventory.selection.build(), project.all.stream().map(it -> project.root().resolve(it.file())).toList())),
         project.layout,
         options,
         it -> known.computeIfAbsent(it, project.optionsOf),
@@ -136,5 +142,27 @@ final class ProjectLibraries {
         .linked
         .open(new ModuleRequest(project, source, options).program(), options)
         .engine();
+  }
+
+
+  /** Why rows that the user wants in the project are not there, or have not run. */
+  static List<DiagnosticException> installErrors(LibraryOptions wishes, ProjectOptions options, List<LibraryReport> reports) {
+    List<LibraryReport.Installed> all = reports.stream().map(LibraryReport::installed).filter(it -> !it.file().isEmpty()).toList();
+    if (wishes.installs() && options.writesSuites() && all.isEmpty()) {
+      return List.of(
+          DiagnosticException.user(
+              "install-failed",
+              "nothing is installed, because the project has no library that a test can call",
+              "use the suites in the output folder, and pass --forget install"));
+    }
+    return all.stream()
+        .filter(it -> !it.problem().isEmpty())
+        .map(
+            it ->
+                DiagnosticException.user(
+                    "install-failed",
+                    Printable.line("%s: %s".formatted(it.file(), it.problem())),
+                    "the project's files are as before; --verbose shows the builds"))
+        .toList();
   }
 }

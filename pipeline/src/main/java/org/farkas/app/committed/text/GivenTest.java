@@ -11,10 +11,12 @@ import java.util.stream.Collectors;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
 
-/** The code of one test for a suite. Helpers and imports may stand before it. */
+/** The code of one test for a suite, or rows for one of its tests. Helpers and imports may stand before a test. */
 @NullMarked
 public final class GivenTest {
   private static final Pattern IMPORT = Pattern.compile("(?m)^\\s*import\\s[\\w.*\\s]+;");
+
+  private static final String ROW = "ROW";
 
   private final SuiteText suite;
   private final String imports;
@@ -27,7 +29,8 @@ public final class GivenTest {
    * @throws DiagnosticException if the code does not end with one
    */
   public GivenTest(SuiteText suite, String text) {
-    String plain = text.replace("\r\n", "\n");
+    String given = text.replace("\r\n", "\n");
+    String plain = isRow(given) ? withRows(suite, given).orElse(given) : given;
     boolean java = suite.isJava();
     this.suite = suite;
     this.imports =
@@ -58,6 +61,31 @@ public final class GivenTest {
           "write it like the tests that reach shows");
     }
     this.name = isFunction ? bodies.getLast().name() : names.getFirst();
+  }
+
+  private static boolean isRow(String text) {
+    return new Tokens(text).is(0, ROW);
+  }
+
+  /** Whether a suite can take some code. Rows need one that has rows. */
+  public static boolean fits(SuiteText suite, String text) {
+    return !isRow(text) || withRows(suite, text).isPresent();
+  }
+
+  /** The first test that uses the body of some rows, or else any test with rows, with them added. */
+  private static Optional<String> withRows(SuiteText suite, String rows) {
+    String body = new Tokens(rows).text(2);
+    return suite
+        .pieces()
+        .filter(it -> suite.testOf(it).isPresent() && it.mentions(ROW))
+        .min(Comparator.comparing(it -> !it.mentions(body)))
+        .map(
+            test -> {
+              Tokens tokens = test.tokens();
+              int end = tokens.end(tokens.next(tokens.texts().toList().lastIndexOf(ROW), ";"));
+              String added = ("\n" + rows.strip().replaceFirst("\\)$", ");").indent(4)).stripTrailing();
+              return test.text().substring(0, end) + added + test.text().substring(end);
+            });
   }
 
   public String name() {

@@ -128,14 +128,17 @@ public record TestCommands(List<String> build, String test) {
   }
 
   private static String testOptions(String lists) {
+    return testSwitches(lists).map(" -D%s=ON"::formatted).collect(Collectors.joining());
+  }
+
+  /** The variables that switch tests on in such a text. The first is always CMake's own. */
+  public static Stream<String> testSwitches(String lists) {
     return Stream.of(
             Stream.of("BUILD_TESTING"),
             cmakeOptions(lists).filter(name -> name.matches("(?i)" + TEST_SWITCH)),
             undeclaredSwitches(lists))
         .flatMap(names -> names)
-        .distinct()
-        .map(" -D%s=ON"::formatted)
-        .collect(Collectors.joining());
+        .distinct();
   }
 
   /** The switches in conditions, without those that the file computes, such as lists of tests. */

@@ -1,5 +1,9 @@
 package org.farkas.app.project.library;
 
+import java.util.LinkedHashMap;
+import org.farkas.emit.request.OtherFile;
+import org.farkas.library.text.InstalledText;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +66,7 @@ final class CLibrary extends OpenLibrary {
   final boolean isProgram;
 
   /** Whether nothing suggests that others call the functions in its headers. */
-  private final boolean isOnlyProgram;
+  final boolean isOnlyProgram;
 
   final Optional<TestFramework> framework;
 
@@ -348,7 +352,38 @@ final class CLibrary extends OpenLibrary {
     }
   }
 
-  private List<String> flagsOfCalls() {
+  @Override
+  InstalledText installedText(UnaryOperator<Path> spelling) {
+    String helpers = "#include \"%s\"\n".formatted(InstalledText.headerName(false));
+    return support(it -> it).installed(exposed.preamble(spelling, helpers) + externals.variables);
+  }
+
+  @Override
+  List<String> unchangedObjects() {
+    List<SuiteBuild.Part> parts =
+        files.stream()
+            .map(it -> new SuiteBuild.Part(pathOf(it.source()), Stream.concat(suiteFlags(it).stream(), Stream.of(OtherFile.RENAMES_MAIN)).toList()))
+            .toList();
+    List<SuiteBuild.Part> all = Stream.concat(Stream.of(new SuiteBuild.Part("tests.c", List.of())), parts.stream()).toList();
+    try (PlainObjects objects =
+        compile(
+            new SuiteBuild("tests", false, List.of(), all, List.of()),
+            parts.stream().map(it -> new PlainObjects.Source(it, List.of())).toList(),
+            context.tests())) {
+      return objects.of(parts);
+    }
+  }
+
+  /** A program without calls has the stubs. */
+  @Override
+  List<String> meter() throws IOException {
+    List<String> flags = Stream.concat(flagsOfCalls().stream(), Stream.of("-Dmain=farkas_unused_main")).toList();
+    Path stubs = LibraryObject.plain(LibraryTrial.CHECKED_HEAP + printCalls(new LinkedHashMap<>()), flags, context.newFolder());
+    return Stream.concat(Stream.of(stubs.toString(), "-Wl,--allow-multiple-definition"), program.meter(_ -> true).stream()).toList();
+  }
+
+  @Override
+  List<String> flagsOfCalls() {
     return Stream.concat(
             files.getFirst().flags().original().stream(),
             Stream.of(

@@ -1,5 +1,8 @@
 package org.farkas.app.project.library;
 
+import java.util.function.UnaryOperator;
+import org.farkas.library.text.InstalledText;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -241,7 +244,27 @@ final class CppLibrary extends OpenLibrary {
         .toList();
   }
 
-  private List<String> flagsOfCalls() {
+  @Override
+  InstalledText installedText(UnaryOperator<Path> spelling) {
+    return CppSupport.installed(
+        api().cpp().orElseThrow(),
+        Stream.concat(Stream.of(Path.of(InstalledText.headerName(true))), headers().stream().map(spelling))
+            .map("#include \"%s\"\n"::formatted)
+            .collect(Collectors.joining()));
+  }
+
+  @Override
+  List<String> unchangedObjects() {
+    return plainObjects;
+  }
+
+  @Override
+  List<String> meter() {
+    return program.meter(_ -> true);
+  }
+
+  @Override
+  List<String> flagsOfCalls() {
     return forTests(own.getFirst().flags().original());
   }
 

@@ -1,5 +1,8 @@
 package org.farkas.app.project.library;
 
+import java.util.HashMap;
+import org.farkas.model.Mutant;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -67,8 +70,17 @@ public final class Libraries {
   public record Result(
       List<LibraryReport> reports,
       LibraryCredit credit,
-      MeasuredFiles models,
-      List<String> warnings) {}
+      MeasuredFiles models, Map<Mutant, String> suitesOfSurvivors,
+      List<String> warnings) {
+    /** The reports with what the direct tests have killed since. */
+    public List<LibraryReport> finalReports() {
+      Map<String, Long> counts =
+          credit.kills().killedDirectly().stream()
+              .flatMap(it -> Stream.ofNullable(suitesOfSurvivors.get(it)))
+              .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
+      return reports.stream().map(it -> it.withDirectKills(counts.getOrDefault(it.suite(), 0L).intValue())).toList();
+    }
+  }
 
   private Libraries(LibraryContext context, LibraryOptions wishes, boolean addsLanguages) {
     this.addsLanguages = addsLanguages;
@@ -82,7 +94,7 @@ public final class Libraries {
         new Result(
             new ArrayList<>(),
             LibraryCredit.empty(context.root()),
-            new MeasuredFiles(),
+            new MeasuredFiles(), new HashMap<>(),
             new ArrayList<>());
     unjudged.forEach(it -> taken.add(it.unit()));
   }
@@ -140,7 +152,7 @@ public final class Libraries {
             0,
             List.of(ModuleReport.Change.notCompared(stored.unit(), stored.file(), reason)),
             "",
-            LibraryFunnel.NONE));
+            LibraryFunnel.NONE, 0, LibraryReport.Mutants.NONE, LibraryReport.Installed.NONE));
   }
 
   /** Takes the files that the record of a suite names, and returns their paths. */
@@ -354,9 +366,11 @@ public final class Libraries {
                                 .run(
                                     new LibrarySeeds(it, texts),
                                     () -> searchMillis(it, millis, share),
-                                    result.credit),
-                        library));
+                                    result.credit,
+ wishes.installs() && !files.isProgram && !(it instanceof CLibrary ofC && ofC.isOnlyProgram)),
+ library));
                 result.models.add(library);
+ result.credit.kills().survivors().forEach(it -> result.suitesOfSurvivors.putIfAbsent(it, result.reports.getLast().suite()));
               } else if (context.sources().isTree()) {
                 throw LibraryProgram.failure("it has no public function that a test can call");
               }

@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import org.farkas.app.project.buildsystem.TrialBuild;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +59,7 @@ public record LibraryContext(
       Set<String> taken,
       boolean isTree,
       Function<ModuleSource, ClangEngine> engines,
-      SharedReadings readings) {}
+      SharedReadings readings, TrialBuild.Setup build) {}
 
   @Override
   public void close() {

@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import java.util.Set;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -145,6 +147,10 @@ final class LibraryMutants {
     return object;
   }
 
+  int count() {
+    return wanted.cardinality();
+  }
+
   /** The mutants that no search has met. */
   BitSet unreached() {
     BitSet left = (BitSet) wanted.clone();
@@ -168,7 +174,7 @@ final class LibraryMutants {
     return new LibraryKills(
         killed.stream().mapToObj(keys::get).toList(),
         survivors.stream().mapToObj(keys::get).toList(),
-        weaklyTested());
+        weaklyTested(), Set.of());
   }
 
   /** The functions with the greatest shares of survivors, as many as direct tests have time for. */

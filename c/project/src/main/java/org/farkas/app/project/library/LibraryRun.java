@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import java.util.stream.Stream;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -78,6 +80,10 @@ final class LibraryRun {
   private LibraryFunnel funnel = LibraryFunnel.NONE;
   private int undeliveredTests;
   private boolean gotNewStubs;
+  private LibraryReport.Mutants mutants = LibraryReport.Mutants.NONE;
+
+  /** Takes what a search has found, and its rows that have passed. */
+  private BiConsumer<LibrarySearch.Result, RowSheet> onDelivery = (_, _) -> {};
 
   /**
    * A row that this run has added to the suite.
@@ -116,8 +122,17 @@ final class LibraryRun {
   }
 
   /** Credits the passing tests of the suite as it stands afterwards. */
-  LibraryReport run(LibrarySeeds seeds, LongSupplier searchMillis, LibraryCredit credit)
+  LibraryReport run(LibrarySeeds seeds, LongSupplier searchMillis, LibraryCredit credit, boolean installs)
       throws IOException {
+    RowOffers offers =
+        new RowOffers(
+            seeds,
+            searchMillis,
+            () -> Stream.concat(record.scenarios(), added.stream().map(it -> it.calls().scenario())),
+            () -> new NewRows(library, trial, variation, suite.with(SuiteText.EMPTY), team));
+    if (stored.isEmpty()) {
+      onDelivery = offers::take;
+    }
     Measurement into = credit.coverage();
     context.sources().readings().addObjects(library, trial.plainObjects);
     Set<String> dropped = new HashSet<>(judge());
@@ -181,13 +196,23 @@ final class LibraryRun {
                           .filter(it -> !it.isEmpty())
                           .ifPresent(it -> recorder.accept(test, file.marks().read(it))));
             });
+    LibraryReport.Installed installed = LibraryReport.Installed.NONE;
+    if (installs && !context.whole().cancelled() && !context.options().policy().ignoresInstalled()) {
+      context.user().status("library", "installing rows");
+      RowInstaller installer = new RowInstaller(seeds, offers);
+      installed = installer.run();
+      changes.addAll(installer.changes);
+    }
     return new LibraryReport(
         ProjectLayout.TESTS + "/" + suite.build().parts().getFirst().source(),
         List.copyOf(slots.keySet()),
         undeliveredTests,
         changes,
         blockingType,
-        funnel);
+        funnel,
+        slots.keySet().stream().mapToInt(test -> Math.max(1, suite.text().piecesOf(test).stream().mapToInt(it -> RowLines.count(it.text())).sum())).sum(),
+        mutants,
+        installed);
   }
 
   /**
@@ -236,6 +261,9 @@ final class LibraryRun {
                 millis);
     credit.unseen().addAll(left.unseen());
     credit.kills().add(left.kills());
+    if (stored.isEmpty()) {
+      mutants = new LibraryReport.Mutants(left.mutants(), left.kills().killed().size(), 0);
+    }
     memory.remember(left.first());
     LibraryLosses losses = new LibraryLosses(seeds, left.first(), covered());
     blockingType = losses.blockingType();
@@ -311,8 +339,13 @@ final class LibraryRun {
   /** Fills in the results of the rows that the user has typed without one. */
   private void fillOpenRows() {
     Set<String> open = CommittedRows.testsWith(suite.text(), RowLines::isOpen);
-    if (!open.isEmpty() && context.options().writesSuites()) {
+    SuitePolicy policy = context.options().policy();
+    boolean judgesCopy = policy.ignoresInstalled() && !policy.replays();
+    if (!open.isEmpty() && (context.options().writesSuites() || judgesCopy)) {
       suite = new CommittedRows(trial, suite, open).rewritten(open, true);
+      if (judgesCopy) {
+        suite.text().texts().forEach((name, text) -> context.files().replace(Draft.file(name, text)));
+      }
     }
   }
 
@@ -466,6 +499,7 @@ final class LibraryRun {
       warn("gets no new tests, because " + obstacle.get());
       return;
     }
+    onDelivery.accept(found, delivery.sheet());
     suite = delivery.suite();
     slots = tried.slots();
     for (RowSheet.Table table : delivery.sheet().tables()) {

@@ -65,9 +65,7 @@ final class NewRows {
         source,
         rows,
         new RowPrinter.Target(
-            isInstalled,
-            checksLeaks,
-            words::contains,
+            isInstalled, checksLeaks, it -> !isInstalled && words.contains(it),
             it -> words.contains(it.name()) && !codes.containsAll(stampsOf(it))));
   }
 

@@ -1,5 +1,8 @@
 package org.farkas.app.project.library;
 
+import java.util.function.UnaryOperator;
+import org.farkas.library.text.InstalledText;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -118,6 +121,11 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
     return gap.items().size() + gap.pairs().size();
   }
 
+  /** How many targets some slots cover. */
+  final int targetsOf(BitSet slots) {
+    return marks().mapToInt(it -> openTargets(it, new BitSet()) - openTargets(it, slots)).sum();
+  }
+
   /** Links the search. */
   abstract Path engine() throws IOException;
 
@@ -125,6 +133,18 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
 
   /** Prints rows as a program without a framework, which numbers its tests. */
   abstract String printPlain(RowSheet sheet);
+
+  /** The text of its installed file, which names its headers in a given way. */
+  abstract InstalledText installedText(UnaryOperator<Path> spelling);
+
+  /** The objects of its files as the project compiles them, without stubs. */
+  abstract List<String> unchangedObjects();
+
+  /** The flags with which a file that calls it is compiled. Their paths are absolute. */
+  abstract List<String> flagsOfCalls();
+
+  /** What a program needs to print its slots, beside an object that calls the library. */
+  abstract List<String> meter() throws IOException;
 
   /** Builds the programs of {@link #printPlain} in the tests folder. */
   abstract SuiteCompiler plainCompiler();

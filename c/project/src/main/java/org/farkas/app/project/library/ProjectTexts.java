@@ -1,5 +1,7 @@
 package org.farkas.app.project.library;
 
+import org.farkas.source.language.FileKind;
+
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -120,7 +122,11 @@ final class ProjectTexts {
     return texts;
   }
 
+  /** The results in installed rows are no samples. */
   private boolean isOfUsers(String file) {
+    if (InstallPlace.isInstalled(Path.of(file))) {
+      return false;
+    }
     return TestFiles.isTest(Path.of(file)) ? usesTests : OF_USERS.matcher(file).matches();
   }
 
@@ -149,6 +155,16 @@ final class ProjectTexts {
         .distinct()
         .flatMap(it -> Pattern.compile(ASSIGNMENT.replace("NAME", it)).matcher(file).results())
         .map(MatchResult::group);
+  }
+
+  /** All files, named from the root. */
+  Stream<Path> files() {
+    return files.stream();
+  }
+
+  /** The code of the project's own tests. */
+  List<String> tests() {
+    return read(unignored, it -> TestFiles.isTest(Path.of(it)) && FileKind.SOURCE.has(Path.of(it)));
   }
 
   /** Named from the root. */

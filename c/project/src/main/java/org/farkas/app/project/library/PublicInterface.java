@@ -205,6 +205,15 @@ record PublicInterface(
     return includes(headers, spelling) + undefinitions() + prototypes + prototypes(fixtures);
   }
 
+  /** The same for an installed file, in which a line includes the standard headers. */
+  String preamble(UnaryOperator<Path> spelling, String helpers) {
+    return features(headers)
+        + helpers
+        + headers.stream().map(spelling).map("#include \"%s\"\n"::formatted).collect(Collectors.joining())
+        + undefinitions()
+        + prototypes;
+  }
+
   /** Removes the macros that hide functions of the same name, so that a test calls the function. */
   private String undefinitions() {
     Set<String> macros =

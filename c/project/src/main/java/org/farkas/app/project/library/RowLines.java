@@ -17,7 +17,8 @@ final class RowLines {
   /** It stands before code whose rows print their results in place of comparing them. */
   static final String RECORDING =
       """
-      #define FARKAS_RECORD(number, ...) do { const char *farkas_next; ROW_RUN(__VA_ARGS__); \
+      #define FARKAS_RECORD FARKAS_PRINT
+      #define FARKAS_PRINT(number, ...) do { const char *farkas_next; ROW_RUN(__VA_ARGS__); \
       farkas_next = row_text(); fprintf(stderr, "\\n@row %d ", number); \
       while (*farkas_next) fprintf(stderr, "%02x", *farkas_next++ & 255); \
       fprintf(stderr, ".\\n"); fflush(stderr); } while (0)
@@ -56,6 +57,11 @@ final class RowLines {
       results.put(Integer.valueOf(result.group(1)), Argument.decoded(result.group(2)));
     }
     return result.matches();
+  }
+
+  /** How many rows a text has, also those whose results are not compared. */
+  static int count(String source) {
+    return (int) new Tokens(source).texts().filter(it -> it.equals("ROW") || it.equals("ROW_THAT_VARIES")).count();
   }
 
   int size() {

@@ -54,9 +54,10 @@ record SearchRounds(
    * What the searches leave.
    *
    * @param unseen the functions whose effects the new tests do not show well
+   * @param mutants how many the searches have had
    * @param first what the main search has found
    */
-  record Result(List<String> unseen, LibraryKills kills, LibrarySearch.Result first) {}
+  record Result(List<String> unseen, LibraryKills kills, int mutants, LibrarySearch.Result first) {}
 
   /**
    * If the search stalls before a constructor, it goes on with the arguments that a solver finds.
@@ -109,7 +110,7 @@ record SearchRounds(
     }
     // The second search may have built what the first has lacked.
     first.unmade().retainAll(found.unmade());
-    return new Result(unseen, mutants.kills(), first);
+    return new Result(unseen, mutants.kills(), mutants.count(), first);
   }
 
   /** The time that the trial and the first passes of the direct searches need for some slots. */

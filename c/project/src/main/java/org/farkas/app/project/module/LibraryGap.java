@@ -1,5 +1,7 @@
 package org.farkas.app.project.module;
 
+import org.farkas.app.project.store.ProjectLayout;
+
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
@@ -28,6 +30,8 @@ final class LibraryGap {
   /** The functions that are searched for all their targets. */
   final Set<String> searchedAgain = new HashSet<>();
 
+  private final Set<Mutant> killedDirectly;
+
   /** The targets that are searched although they need no test. */
   private final Set<Target> covered;
 
@@ -46,6 +50,7 @@ final class LibraryGap {
    * @param existing of the library tests and the project's own
    */
   LibraryGap(OpenModule module, LibraryCredit library, ExistingCoverage existing) {
+    this.killedDirectly = library.kills().killedDirectly();
     SourceModel source = module.engine.source();
     LibraryKills kills = library.kills().in(module.functions);
     Ledger all = module.targets();
@@ -112,6 +117,15 @@ final class LibraryGap {
   /** Whether a test that runs some of these functions can add anything to the library tests. */
   boolean needsTests(Set<String> functions) {
     return !Collections.disjoint(functions, needingTests);
+  }
+
+  /** Takes note of a mutant that a chosen direct test kills. */
+  void kill(Mutant mutant, ProjectLayout layout) {
+    if (survives(mutant)) {
+      synchronized (killedDirectly) {
+        killedDirectly.add(LibraryKills.key(mutant, layout));
+      }
+    }
   }
 
   boolean survives(Mutant mutant) {

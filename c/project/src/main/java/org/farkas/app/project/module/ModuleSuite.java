@@ -132,9 +132,10 @@ final class ModuleSuite implements UnitOutcome {
       chosen =
           SuiteSelection.forGap(module, chosen.stream().map(tests::get).toList(), unit.ledger());
     }
+    chosen.forEach(it -> module.noteKills(tests.get(it)));
     SuitePlan named =
-        SuiteSelection.named(
-            module.pathResults.addedTo(chosen, tests),
+ SuiteSelection.named(
+ module.pathResults.addedTo(chosen, tests),
             tests,
             result.findings(),
             unit.ledger(),

@@ -1,5 +1,7 @@
 package org.farkas.app.project.module;
 
+import org.farkas.search.Candidate;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -352,6 +354,11 @@ public final class OpenModule implements ModuleCode {
   /** Whether the new library tests of this run reach a mutant and do not kill it. */
   boolean survivesLibrary(Mutant mutant) {
     return gap.filter(it -> it.survives(mutant)).isPresent();
+  }
+
+  /** Tells the summary which of these mutants a chosen test kills. */
+  void noteKills(Candidate test) {
+    gap.ifPresent(it -> test.kills().forEach(each -> it.kill(each, layout)));
   }
 
   /** Whether a target of a {@link #searchLedger} needs no test. */

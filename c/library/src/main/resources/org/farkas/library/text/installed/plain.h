@@ -1,0 +1,1 @@
+#define RUN_ROWS(test) test()
