@@ -22,7 +22,7 @@ public record Strength(String kind, long targets, long allTargets, long tests, l
   public static final String PUBLIC = "public";
   public static final String DIRECT = "direct";
 
-  /** None if the run has no library tests. */
+  /** None if the run has no library tests, or was interrupted. */
   public static List<Strength> of(ProjectReport report) {
     List<LibraryReport> all = report.libraries();
     ToLongFunction<ToLongFunction<LibraryReport>> sum = it -> all.stream().mapToLong(it).sum();
@@ -31,7 +31,7 @@ public record Strength(String kind, long targets, long allTargets, long tests, l
     long mutants = sum.applyAsLong(it -> it.mutants().all());
     long byInstalled = sum.applyAsLong(it -> it.installed().killed());
     long byDirect = sum.applyAsLong(it -> it.mutants().killedDirectly());
-    return Stream.of(
+    return report.interrupted() ? List.of() : Stream.of(
             new Strength(
                 INSTALLED,
                 sum.applyAsLong(it -> it.installed().targets()),

@@ -35,6 +35,11 @@ final class RowChoice {
   /** The first row of a body pays for its share among at most so many. */
   private static final int SHARING_ROWS = 4;
 
+  /** The helpers for files, and for the log of callbacks, have about so many lines. */
+  private static final int LINES_FOR_FILES = 45;
+
+  private static final int LINES_FOR_CALLBACKS = 80;
+
   private static final double KILL_WEIGHT = 0.7;
 
   private final Subject subject;
@@ -105,6 +110,10 @@ final class RowChoice {
 
   private void offer(List<Row> rows) {
     Map<Fixture, Shared> fixtures = new HashMap<>();
+    Shared files = new Shared();
+    files.lines = LINES_FOR_FILES;
+    Shared log = new Shared();
+    log.lines = LINES_FOR_CALLBACKS;
     List<Candidate> all = new ArrayList<>();
     for (Body body : Body.group(rows, subject.signatures())) {
       Shared function = new Shared();
@@ -126,6 +135,12 @@ final class RowChoice {
           function.lines =
               body.sample().steps().size() - shared + body.shows().size() / 2 + FRAME_LINES;
           each.needs.add(function);
+        }
+        if (row.has(Row.Trait.USES_FOLDER)) {
+          each.needs.add(files);
+        }
+        if (row.shows().stream().anyMatch(it -> it.kind() == Show.Kind.CALLS)) {
+          each.needs.add(log);
         }
         function.sample = function.sample == null ? each : function.sample;
         long width =

@@ -30,6 +30,8 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
   private static final int EDIT = 12;
   private static final int WIDTH_OF_SAMPLE_FILE = 70;
   private static final int WIDTH_OF_EDIT = 40;
+  private static final int WIDTH_OF_FLAG = 20;
+  private static final int DATA_AS_ITEM = 10;
   private static final int ESCAPE = 4;
 
   /** A shorter text is no easier to read, and shows less. */
@@ -104,7 +106,7 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
     if (argument.hasSample()) {
       return SAMPLE_FILE + EDIT * argument.edits().size();
     } else if (parameter.isData(argument)) {
-      return vocabulary.distance(argument.data())
+      return vocabulary.distance(argument.data()) + (parameter.kind() == Signature.Kind.ITEM && !parameter.constant() ? DATA_AS_ITEM : 0)
           + (parameter.isStream() || argument.mode() == Argument.Mode.IN_FILE ? FILE : 0)
           + (argument.value() > 0 && parameter.variable() ? PADDED_INPUT : 0);
     } else if (parameter.isNumber(argument)) {
@@ -163,6 +165,8 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
         width += Math.max(size, SHORT_TEXT);
       } else if (!argument.bytes().isEmpty()) {
         width += ESCAPE * Elements.of(parameter, argument).size();
+      } else if (parameter.domain() == Signature.Domain.FLAGS && parameter.isNumber(argument)) {
+        width += WIDTH_OF_FLAG * Long.bitCount(argument.value());
       } else if (argument.value() != 0 && parameter.kind() != Signature.Kind.DERIVED) {
         width++;
       }

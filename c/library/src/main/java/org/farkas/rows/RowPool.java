@@ -146,9 +146,10 @@ final class RowPool {
   /** The wanted goals of which a row is the cheapest. */
   BitSet goalsOf(Row row) {
     BitSet own = new BitSet();
-    row.probe().goals().stream()
-        .filter(it -> subject.isWanted(it) && row.equals(cheapest.get(it)))
-        .forEach(own::set);
+    Set<Row> same = Collections.newSetFromMap(new IdentityHashMap<>());
+    same.add(row);
+    int cost = costs.of(row);
+    row.probe().goals().stream().filter(it -> leastCosts[it] == cost && subject.isWanted(it) && same.contains(cheapest.get(it))).forEach(own::set);
     return own;
   }
 

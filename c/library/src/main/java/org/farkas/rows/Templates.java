@@ -120,6 +120,8 @@ final class Templates {
                 changed.with(i, Argument.of(given.mode(), parameter.allows(value) ? value : 1));
             count++;
           }
+        } else if (parameter.isNumber(given) && parameter.domain() == Signature.Domain.FLAGS) {
+          changed = changed.with(i, given.withValue(0));
         } else if (parameter.kind() == Signature.Kind.REAL && scale > 0 && !given.isMade()) {
           changed = changed.with(i, given.withValue(Double.doubleToLongBits(number * 1.5)));
           count++;

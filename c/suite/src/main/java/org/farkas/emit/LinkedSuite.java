@@ -206,7 +206,7 @@ public record LinkedSuite(
         .filter(
             it ->
                 (it.resource().startsWith("expect_")
-                        || (it == Helper.SHOWN && style instanceof PlainStyle))
+                        || it == Helper.SHOWN)
                     && !(style instanceof FindingsStyle)
                     && it.usedBy(body))
         .map(it -> style.helper(it.resource()).orElseGet(it::text))

@@ -49,6 +49,15 @@ public final class RecordJson {
     return JsonText.of(json -> JSON.writeValue(json, value));
   }
 
+  /** A record in one line, without spaces. */
+  public static String line(Record value) {
+    try {
+      return JSON.writeValueAsString(value);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Writes a record, an enum constant or a list of them as a member of an object. */
   public static void write(JsonGenerator json, String member, Object value) throws IOException {
     json.writeFieldName(member);

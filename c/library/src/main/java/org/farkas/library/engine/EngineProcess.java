@@ -28,6 +28,9 @@ final class EngineProcess implements AutoCloseable {
   /** The engine writes this to standard error once it has written an answer to its file. */
   private static final String DONE = "@done";
 
+  /** It writes this when its file is full, and then waits for an empty line. */
+  private static final String MORE = "@more";
+
   private static final String ENDED = "@ended";
   private static final long MARGIN_MILLIS = 60_000;
   private static final long POLL_MILLIS = 200;
@@ -43,9 +46,9 @@ final class EngineProcess implements AutoCloseable {
   record Answer(List<String> lines) {
     <T extends Record> Stream<T> all(String kind, Class<T> type) {
       String start = "{\"" + kind + "\":";
-      return lines.stream()
+      return lines.parallelStream()
           .filter(it -> it.startsWith(start) && it.endsWith("}}"))
-          .map(it -> RecordJson.parse(it.substring(start.length(), it.length() - 1), type));
+          .map(it -> RecordJson.parse(it.substring(start.length(), it.length() - 1), type)).toList().stream();
     }
 
     <T extends Record> T one(String kind, Class<T> type) {
@@ -72,7 +75,7 @@ final class EngineProcess implements AutoCloseable {
   private void readErrors() {
     try (BufferedReader lines = process.errorReader(StandardCharsets.ISO_8859_1)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.equals(DONE)) {
+        if (line.equals(DONE) || line.equals(MORE)) {
           signals.add(line);
         } else if (!line.isEmpty() && errors.size() < MAX_ERROR_LINES) {
           errors.add(line);
@@ -87,23 +90,11 @@ final class EngineProcess implements AutoCloseable {
   /** The command may take about so long. */
   Answer ask(Record command, long millis) {
     try (var _ = Activity.SEARCH.start()) {
-      send(command);
-      String signal = null;
-      for (long waited = 0;
-          signal == null && waited < millis + MARGIN_MILLIS;
-          waited += POLL_MILLIS) {
-        Deadline.check();
-        signal = signals.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+      List<String> lines = new ArrayList<>();
+      send(RecordJson.line(command));
+      while (take(lines, millis).equals(MORE)) {
+        send("");
       }
-      if (!DONE.equals(signal)) {
-        if (FullDisk.isFull(output)) {
-          throw FullDisk.failure(output.resolveSibling(""), FullDisk.SCRATCH_ADVICE);
-        }
-        throw LibraryProgram.failure(
-            "its search cannot run: " + (signal == null ? "it takes too long" : cause()));
-      }
-      List<String> lines = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
-      Files.writeString(output, "");
       return new Answer(lines);
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(output, e);
@@ -113,9 +104,27 @@ final class EngineProcess implements AutoCloseable {
     }
   }
 
-  private void send(Record command) {
+  /** Waits for a signal, and moves the messages before it to a list. */
+  private String take(List<String> lines, long millis) throws IOException, InterruptedException {
+    String signal = null;
+    for (long waited = 0; signal == null && waited < millis + MARGIN_MILLIS; waited += POLL_MILLIS) {
+      Deadline.check();
+      signal = signals.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    if (signal == null || signal.equals(ENDED)) {
+      if (FullDisk.isFull(output)) {
+        throw FullDisk.failure(output.resolveSibling(""), FullDisk.SCRATCH_ADVICE);
+      }
+      throw LibraryProgram.failure("its search cannot run: " + (signal == null ? "it takes too long" : cause()));
+    }
+    lines.addAll(Files.readAllLines(output, StandardCharsets.ISO_8859_1));
+    Files.writeString(output, "");
+    return signal;
+  }
+
+  private void send(String line) {
     try {
-      commands.write(RecordJson.write(command).replace('\n', ' ') + "\n");
+      commands.write(line + "\n");
       commands.flush();
     } catch (IOException e) {
       // The engine has ended, and its messages say why.

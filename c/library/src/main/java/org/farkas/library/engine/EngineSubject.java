@@ -1,5 +1,7 @@
 package org.farkas.library.engine;
 
+import java.util.Arrays;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -216,16 +218,17 @@ final class EngineSubject implements Subject, Inspector {
   }
 
   Goals goals(String slots, String notes) {
+    BitSet reached = BitSet.valueOf(HexFormat.of().parseHex(slots));
     byte[] pairs = HexFormat.of().parseHex(notes);
-    return new Goals(
-        IntStream.concat(
-            BitSet.valueOf(HexFormat.of().parseHex(slots)).stream(),
-            IntStream.range(0, pairs.length / 2)
-                .map(
-                    i ->
-                        request.slots()
-                            + (pairs[2 * i] & 0xff)
-                            + ((pairs[2 * i + 1] & 0xff) << Byte.SIZE))));
+    int[] all = new int[reached.cardinality() + pairs.length / 2];
+    int count = 0;
+    for (int slot = reached.nextSetBit(0); slot >= 0; slot = reached.nextSetBit(slot + 1)) {
+      all[count++] = slot;
+    }
+    for (int i = 0; i < pairs.length; i += 2) {
+      all[count++] = request.slots() + (pairs[i] & 0xff) + ((pairs[i + 1] & 0xff) << Byte.SIZE);
+    }
+    return new Goals(Arrays.stream(all));
   }
 
   private Probe probeOf(EngineProtocol.Probe it) {

@@ -76,7 +76,9 @@ public record InstalledText(
     boolean usesFiles = words.remove("IN_FOLDER");
     String rare = RowHelpers.rare(words);
     return (support.apply(words) + (usesFiles ? part("files.c") + "\n" : "") + rare)
-        .replace("static __attribute__((unused)) ", "static inline ");
+        .replace("static __attribute__((unused)) ", "static inline ")
+        .replace("\nconst char *farkas_calls(", "\nstatic inline const char *farkas_calls(")
+        .replace("\nlong farkas_callback_countdown", "\nstatic long farkas_callback_countdown");
   }
 
   /** Those of the resets whose variables and functions some code has. */

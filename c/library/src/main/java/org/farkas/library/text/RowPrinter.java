@@ -230,8 +230,11 @@ public final class RowPrinter {
         || IntStream.range(0, step.arguments().size())
             .anyMatch(
                 i ->
-                    operation.part(i).role() == ApiParameter.Role.CALLBACK
-                        && step.arguments().get(i).mode() == Argument.Mode.VALUE);
+                    operation.part(i).role() == ApiParameter.Role.CALLBACK && step.arguments().get(i).mode() == Argument.Mode.VALUE && logs(api.callbacks().get((int) step.arguments().get(i).value())));
+  }
+
+  private boolean logs(String callback) {
+    return api.fakes().stream().anyMatch(it -> it.name().equals(callback) && it.kind() == FakeFunction.Kind.RECORD);
   }
 
   private String macro(Fixture fixture, BodyText user) {

@@ -1,5 +1,7 @@
 package org.farkas.library.views;
 
+import java.util.regex.Pattern;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,6 +44,9 @@ public final class ViewLearner {
 
   /** Shared constants are met twice too, but in fewer objects than a link that leads back. */
   private static final int PROBES_PER_REVISIT = 4;
+
+  /** Such a call changes other objects than those on which it was tried. */
+  private static final Pattern ACTION = Pattern.compile("(?i)(^|_)(clear|reset|remove|delete|free|destroy|close|flush|set|init)(_|$)");
 
   private final LibraryApi api;
   private final MemberViews members;
@@ -142,6 +147,11 @@ public final class ViewLearner {
 
   private boolean readsPlainField(ViewPart getter) {
     return !descends(getter) && isField(getter);
+  }
+
+  private boolean isConstantGetter(ViewPart part) {
+    return part.kind() == ViewPart.Kind.GETTER
+        && api.operations().get(part.operation()).part(part.inputs().indexOf(new ViewPart.Input(ViewPart.Source.SUBJECT, 0))).isConstant();
   }
 
   private boolean isField(ViewPart part) {
@@ -306,7 +316,7 @@ public final class ViewLearner {
   }
 
   /** Leaves out the parts that never change, and those that always change with an earlier one. */
-  private static List<ViewPart> chosen(List<Trial> trials) {
+  private List<ViewPart> chosen(List<Trial> trials) {
     Set<List<Integer>> patterns = new HashSet<>();
     boolean hasItemLoop = false;
     List<Trial> kept = new ArrayList<>();
@@ -317,13 +327,12 @@ public final class ViewLearner {
           each.part().singles().anyMatch(it -> it.takes(ViewPart.Source.INDEXED_ITEM));
       boolean isMember = each.part().kind() == ViewPart.Kind.MEMBER;
       boolean isNew =
-          patterns.add(pattern)
-              || !isMember
-              || each.variety() <= 2
+          patterns.add(pattern) || (!isMember && (each.variety() < MANY_PROBES || !each.part().isSingle())) || each.variety() <= 2
               || trials.getFirst().part().kind() == ViewPart.Kind.MEMBER;
-      boolean isIdle = each.variety() == 1 && each.values() > 0 && hashes.size() >= MANY_PROBES;
+      boolean isStatus = each.variety() <= 2 && each.part().kind() == ViewPart.Kind.GETTER && !isConstantGetter(each.part()) && ACTION.matcher(each.part().label()).find();
+      boolean isIdle = isStatus || (each.variety() == 1 && each.values() > 0 && hashes.size() >= MANY_PROBES);
       boolean isLoop = !each.part().isSingle() && each.part().kind() != ViewPart.Kind.SPARSE;
-      if ((each.values() > 0 || each.part().isSingle() || isLoop) && isNew
+      if ((each.values() > 0 || isMember || isConstantGetter(each.part()) || isLoop) && isNew
           && !isIdle
           && !(isItemLoop && hasItemLoop)) {
         kept.add(each);
@@ -352,7 +361,7 @@ public final class ViewLearner {
   private void addDescents(int type, List<Trial> trials) {
     List<ViewPart> descents =
         trials.stream()
-            .filter(it -> descends(it.part()))
+            .filter(it -> descends(it.part()) && (it.part().form().release() == Form.NONE || it.variety() > 1))
             .filter(it -> it.values() > 0 || isField(it.part()) || it.part().headSize() > 0
                         || it.part()
                             .singles()

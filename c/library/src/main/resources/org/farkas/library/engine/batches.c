@@ -94,7 +94,7 @@ static void answer(struct scenario *scenario, int index, int subject) {
 
 static void work_on_batch(void) {
   static struct scenario scenario;
-  for (int next; (next = NEXT(shared->next_run)) < batch.count;) {
+  for (int next; !is_output_full() && (next = NEXT(shared->next_run)) < batch.count;) {
     long spent = now_millis();
     if (spent > batch.millis) {
       return;
@@ -119,6 +119,10 @@ int run_batch(const struct json *command) {
   shared->next_run = 0;
   limit_mutants(batch.millis);
   int restarts = on_all_workers(work_on_batch);
+  while (is_output_full()) {
+    drain_output();
+    restarts += on_all_workers(work_on_batch);
+  }
   free(batch.runs);
   return restarts;
 }

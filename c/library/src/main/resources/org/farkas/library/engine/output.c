@@ -5,6 +5,7 @@
 #include "descriptors.h"
 #include "files.h"
 #include "heap.h"
+#include "input.h"
 #include "json.h"
 #include "leaks.h"
 #include "losses.h"
@@ -24,6 +25,9 @@
 /* A row mostly shows only what has changed in a fixture, so such a view counts as shorter. */
 enum { WATCHED_DIVISOR = 4 };
 
+/* The sandbox lets a file have twice as many. */
+enum { MAX_OUTPUT_BYTES = 8 << 20 };
+
 static const char *const mode_names[] = {MODES(AS_NAME)};
 static const char *const show_names[] = {SHOWS(AS_NAME)};
 
@@ -35,10 +39,30 @@ static void begin_message(const char *kind) {
   json_begin_object(&line, kind);
 }
 
+static void tell(const char *signal) {
+  if (write(signal_descriptor, signal, strlen(signal)) < 0) {
+    _exit(EXIT_NO_RESOURCES);
+  }
+}
+
+int is_output_full(void) {
+  return shared->output_bytes > MAX_OUTPUT_BYTES;
+}
+
+void drain_output(void) {
+  tell("\n@more\n");
+  free(json_read_line(input_descriptor));
+  shared->output_bytes = 0;
+}
+
 static void end_message(void) {
   json_end_object(&line);
   json_end_object(&line);
+  __sync_fetch_and_add(&shared->output_bytes, line.size);
   json_print_line(&line, output_descriptor);
+  if (is_output_full() && !worker.stuck_seconds) {
+    drain_output();
+  }
 }
 
 static void put_place(const char *name, int id, int part) {
@@ -245,7 +269,9 @@ static int builds(int operation) {
 }
 
 static int stays_pure(int operation) {
-  return library.operations[operation].admitted > 0 && is_pure(&library.operations[operation]);
+  const struct operation *own = &library.operations[operation];
+  /* A call that mostly fails changes nothing then, but is no getter. */
+  return own->admitted > 0 && is_pure(own) && (own->changes == 0 || own->parameters[0].constant);
 }
 
 static int destroys(int operation) {
@@ -333,14 +359,13 @@ void print_mutants(void) {
 }
 
 void print_end(const char *statistics) {
-  static const char signal[] = "\n@done\n";
+  
   begin_message("end");
   json_put_string(&line, "statistics", statistics);
   json_put_number(&line, "millis", now_millis());
   json_put_number(&line, "started", shared->started_runs);
   end_message();
   /* The messages go to a file, in which those of the workers do not mix. */
-  if (write(signal_descriptor, signal, sizeof signal - 1) < 0) {
-    _exit(EXIT_NO_RESOURCES);
-  }
+  shared->output_bytes = 0;
+  tell("\n@done\n");
 }

@@ -19,6 +19,11 @@ void print_corpus(void);
 /* Prints which mutants are dead, and which others a scenario reaches. */
 void print_mutants(void);
 
+int is_output_full(void);
+
+/* Waits until Java has taken the messages so far. No worker may run meanwhile. */
+void drain_output(void);
+
 /* Ends the answer to a command. The statistics are a text for the log. */
 void print_end(const char *statistics);
 

@@ -39,6 +39,7 @@ struct shared {
   long leaking;
   long unstable;
   long comparisons;
+  long output_bytes; /* Java has not yet taken so many. */
   int killer_count;
   int started_runs; /* The current command has started so many of its scenarios. */
 

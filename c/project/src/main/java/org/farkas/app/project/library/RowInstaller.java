@@ -44,7 +44,7 @@ final class RowInstaller {
   private static final double SHARE = 0.2;
 
   private static final int LEAST_LINES = 90;
-  private static final int MOST_LINES = 900;
+  private static final int MOST_LINES = 2_000;
 
   /** A change of the library may add so many lines, or more if it is large. */
   private static final int LEAST_ADDED_LINES = 25;
