@@ -171,12 +171,14 @@ record CRunOptions(
                     settings.all(Options.FIXTURES).stream()
                         .map(LibraryOptions.Fixture::parse)
                         .toList(),
-                    settings.all(Options.TOLERATE).stream().map(FaultSite::parse).toList(), installs(settings)));
+                    settings.all(Options.TOLERATE).stream().map(FaultSite::parse).toList(),
+                    installs(settings)));
   }
 
   /** A stored {@code --install} does not apply to a run of a part of the project. */
   private boolean installs(Settings settings) {
-    boolean isWhole = !isSourceFile() && !choosesFunctions() && libraryMode(settings) != LibraryOptions.Mode.OFF;
+    boolean isWhole =
+        !isSourceFile() && !choosesFunctions() && libraryMode(settings) != LibraryOptions.Mode.OFF;
     return settings.get(Options.INSTALL) && isWhole;
   }
 

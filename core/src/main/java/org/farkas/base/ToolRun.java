@@ -54,7 +54,8 @@ public record ToolRun(int exitCode, String output) {
 
   /** The same with its standard error in its output. */
   public static ToolRun runToEnd(Path program, Path folder, Path log, long timeoutMillis) {
-    UnaryOperator<ProcessBuilder> streams = builder -> builder.redirectErrorStream(true).redirectInput(Path.of("/dev/null").toFile());
+    UnaryOperator<ProcessBuilder> streams =
+        builder -> builder.redirectErrorStream(true).redirectInput(Path.of("/dev/null").toFile());
     return run(List.of(program.toString()), folder, streams, log, timeoutMillis, CRASHES);
   }
 

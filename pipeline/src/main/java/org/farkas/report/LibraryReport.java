@@ -45,15 +45,31 @@ public record LibraryReport(
    * @param buildLines what builds a new file; without a build file, the user must add them
    * @param problem why the file was not written or run; else empty
    */
-  public record Installed(String file, int rows, int added, int targets, int killed, String buildFile, String buildLines, String problem) {
+  public record Installed(
+      String file,
+      int rows,
+      int added,
+      int targets,
+      int killed,
+      String buildFile,
+      String buildLines,
+      String problem) {
     public static final Installed NONE = new Installed("", 0, 0, 0, 0, "", "", "");
   }
 
   /** Stands for the results of such a suite in a stored run; they are in those of the modules. */
   public static final String FOLDER = "tests";
 
-
   public LibraryReport withDirectKills(int count) {
-    return new LibraryReport(suite, passed, undeliveredTests, changes, blockingType, funnel, rows, new Mutants(mutants.all, mutants.killed, mutants.all == 0 ? 0 : count), installed);
+    return new LibraryReport(
+        suite,
+        passed,
+        undeliveredTests,
+        changes,
+        blockingType,
+        funnel,
+        rows,
+        new Mutants(mutants.all, mutants.killed, mutants.all == 0 ? 0 : count),
+        installed);
   }
 }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.NullMarked;
  * @param mutants 0 if this run has not measured them
  */
 @NullMarked
-public record Strength(String kind, long targets, long allTargets, long tests, long killed, long mutants) {
+public record Strength(
+    String kind, long targets, long allTargets, long tests, long killed, long mutants) {
   public static final String INSTALLED = "installed";
   public static final String PUBLIC = "public";
   public static final String DIRECT = "direct";
@@ -31,24 +32,36 @@ public record Strength(String kind, long targets, long allTargets, long tests, l
     long mutants = sum.applyAsLong(it -> it.mutants().all());
     long byInstalled = sum.applyAsLong(it -> it.installed().killed());
     long byDirect = sum.applyAsLong(it -> it.mutants().killedDirectly());
-    return report.interrupted() ? List.of() : Stream.of(
-            new Strength(
-                INSTALLED,
-                sum.applyAsLong(it -> it.installed().targets()),
-                targets,
-                sum.applyAsLong(it -> it.installed().rows()),
-                byInstalled,
-                byInstalled == 0 ? 0 : mutants),
-            new Strength(PUBLIC, byLibrary, targets, sum.applyAsLong(LibraryReport::rows), sum.applyAsLong(it -> it.mutants().killed()), mutants),
-            new Strength(
-                DIRECT,
-                Math.max(0, report.totals().byGeneratedTests() - byLibrary),
-                targets,
-                report.modules().stream().mapToLong(ModuleReport::tests).sum(),
-                byDirect,
-                byDirect == 0 ? 0 : mutants))
-        .filter(it -> it.tests > 0 && (it.kind.equals(INSTALLED) || all.stream().anyMatch(each -> !each.passed().isEmpty())))
-        .toList();
+    return report.interrupted()
+        ? List.of()
+        : Stream.of(
+                new Strength(
+                    INSTALLED,
+                    sum.applyAsLong(it -> it.installed().targets()),
+                    targets,
+                    sum.applyAsLong(it -> it.installed().rows()),
+                    byInstalled,
+                    byInstalled == 0 ? 0 : mutants),
+                new Strength(
+                    PUBLIC,
+                    byLibrary,
+                    targets,
+                    sum.applyAsLong(LibraryReport::rows),
+                    sum.applyAsLong(it -> it.mutants().killed()),
+                    mutants),
+                new Strength(
+                    DIRECT,
+                    Math.max(0, report.totals().byGeneratedTests() - byLibrary),
+                    targets,
+                    report.modules().stream().mapToLong(ModuleReport::tests).sum(),
+                    byDirect,
+                    byDirect == 0 ? 0 : mutants))
+            .filter(
+                it ->
+                    it.tests > 0
+                        && (it.kind.equals(INSTALLED)
+                            || all.stream().anyMatch(each -> !each.passed().isEmpty())))
+            .toList();
   }
 
   public String title() {
@@ -70,6 +83,12 @@ public record Strength(String kind, long targets, long allTargets, long tests, l
                 Phrases.count(tests, kind.equals(DIRECT) ? "test" : "row"));
     return mutants == 0
         ? coverage
-        : "%s; %s%s %%%s of %s killed".formatted(coverage, kind.equals(INSTALLED) ? "at least " : "", Totals.percent(killed, mutants), more, Phrases.count(mutants, "mutant"));
+        : "%s; %s%s %%%s of %s killed"
+            .formatted(
+                coverage,
+                kind.equals(INSTALLED) ? "at least " : "",
+                Totals.percent(killed, mutants),
+                more,
+                Phrases.count(mutants, "mutant"));
   }
 }

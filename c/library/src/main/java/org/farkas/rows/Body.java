@@ -71,7 +71,7 @@ public final class Body {
       List<Body> hosts = byStart.computeIfAbsent(start, _ -> new ArrayList<>());
       hosts.stream()
           .filter(it -> it.canRun(each, signatures))
-          .max(Comparator.comparingInt(it -> Math.min(it.rows.size(), 2) - it.shapes.size()))
+          .max(Comparator.comparingInt(it -> Math.min(it.rows.size(), 2) - 2 * it.shapes.size()))
           .ifPresentOrElse(it -> it.take(each), () -> hosts.add(each));
     }
     return byStart.values().stream().flatMap(List::stream).toList();

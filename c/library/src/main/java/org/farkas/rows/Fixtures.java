@@ -74,12 +74,13 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
     for (int type : types) {
       long each = millis / types.size() / 2;
       List<Draft> starts = flawless(starts(type, found), each);
-      Optional<Draft> parsed = parsed(type, near);
+      Optional<Draft> parsed = parsed(type, near, 2);
       Optional<Draft> filled =
           parsed
               .filter(it -> it.object.step() == it.steps.size() - 1)
               .or(() -> filled(starts, each))
-              .or(() -> parsed);
+              .or(() -> parsed)
+              .or(() -> parsed(type, near, 1));
       filled.ifPresent(it -> all.add(it.quiet()));
       starts.stream()
           .min(Comparator.comparingInt(it -> costs.of(it.steps)))
@@ -161,8 +162,8 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
             || row.hasShow(draft.object, Show.Kind.VALUE));
   }
 
-  /** An object that a call makes from a sample, if its contents depend on that. */
-  private Optional<Draft> parsed(int type, List<Row> near) {
+  /** An object that a call makes from a sample, if samples take so many paths through that call. */
+  private Optional<Draft> parsed(int type, List<Row> near, int leastPaths) {
     List<Row> rows =
         near.stream()
             .filter(
@@ -177,7 +178,7 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
             .toList();
     long paths = rows.stream().map(it -> it.probe().goals().size()).distinct().count();
     return rows.stream()
-        .filter(it -> paths > 1 && it.probe().textSize() <= 2 * GOOD_TEXT)
+        .filter(it -> paths >= leastPaths && it.probe().textSize() <= 2 * GOOD_TEXT)
         .max(
             Comparator.comparingDouble(
                 it ->

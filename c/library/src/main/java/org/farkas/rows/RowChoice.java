@@ -2,13 +2,13 @@ package org.farkas.rows;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -93,8 +93,9 @@ final class RowChoice {
   static List<Pick> of(List<Row> rows, Predicate<Row> isSample, Subject subject, RowCosts costs) {
     RowChoice choice = new RowChoice(subject, costs);
     choice.offer(
-        rows.stream()
-            .sorted(Comparator.comparingInt(it -> isSample.test(it) ? 0 : costs.of(it)))
+        Stream.concat(
+                rows.stream().filter(isSample),
+                costs.sorted(rows).stream().filter(isSample.negate()))
             .toList());
     while (!choice.queue.isEmpty()) {
       Offer best = choice.queue.remove();

@@ -1,6 +1,8 @@
 package org.farkas.rows;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** What some steps cost a reader, in characters. */
@@ -60,6 +62,15 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
     return cost;
   }
 
+  /** Some rows with the cheapest first. */
+  List<Row> sorted(Collection<Row> rows) {
+    return rows.stream()
+        .map(it -> Map.entry(it, of(it)))
+        .sorted(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   /** How far a row is from what a caller would write. */
   int distance(Row row) {
     return own(row.steps()).stream().mapToInt(this::distance).sum() + flaws(row.probe());
@@ -106,7 +117,8 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
     if (argument.hasSample()) {
       return SAMPLE_FILE + EDIT * argument.edits().size();
     } else if (parameter.isData(argument)) {
-      return vocabulary.distance(argument.data()) + (parameter.kind() == Signature.Kind.ITEM && !parameter.constant() ? DATA_AS_ITEM : 0)
+      return vocabulary.distance(argument.data())
+          + (parameter.kind() == Signature.Kind.ITEM && !parameter.constant() ? DATA_AS_ITEM : 0)
           + (parameter.isStream() || argument.mode() == Argument.Mode.IN_FILE ? FILE : 0)
           + (argument.value() > 0 && parameter.variable() ? PADDED_INPUT : 0);
     } else if (parameter.isNumber(argument)) {

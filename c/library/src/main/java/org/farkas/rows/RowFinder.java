@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -32,7 +31,7 @@ public final class RowFinder {
   private static final int GOOD_COST = 170;
 
   private static final int MAX_TRANSPLANTED = 400;
-  private static final int MAX_DISTANCE = 48;
+  private static final int MAX_DISTANCE = 38;
   private static final int MAX_OWN_STEPS = 9;
   private static final int MAX_WIDTH = 420;
 
@@ -122,7 +121,7 @@ public final class RowFinder {
   /** Of a few rows, the cheaper ones are varied more often. */
   private void vary(Variations variations, long end) {
     for (int idle = 0; idle < PATIENCE && subject.nowMillis() < end; ) {
-      List<Row> rows = pool.rows().stream().sorted(Comparator.comparingInt(costs::of)).toList();
+      List<Row> rows = costs.sorted(pool.rows());
       variations.learn(rows);
       List<List<Step>> batch = new ArrayList<>();
       while (batch.size() < BATCH && !rows.isEmpty()) {
@@ -240,9 +239,8 @@ public final class RowFinder {
                 rows.stream().filter(this::isReadable).toList(), pool::isPinned, subject, costs));
     Set<Row> isFirst = identitySet(first);
     Map<Boolean, List<Row>> rest =
-        rows.stream()
+        costs.sorted(rows).stream()
             .filter(it -> !isFirst.contains(it))
-            .sorted(Comparator.comparingInt(costs::of))
             .collect(Collectors.partitioningBy(this::isReadable));
     List<Row> all = new ArrayList<>(challenged(first, millis * 3 / 10));
     all.addAll(challenged(rest.getOrDefault(true, List.of()), millis / 8));
@@ -279,8 +277,7 @@ public final class RowFinder {
     BitSet reached = new BitSet();
     chosen.forEach(it -> it.probe().goals().stream().forEach(reached::set));
     // A costly row often has the goals of cheaper ones too.
-    for (Row each :
-        rows.stream().sorted(Comparator.<Row>comparingInt(costs::of).reversed()).toList()) {
+    for (Row each : costs.sorted(rows).reversed()) {
       int cost = costs.of(each);
       boolean isNeeded =
           !each.kills().isEmpty()

@@ -149,7 +149,10 @@ final class RowPool {
     Set<Row> same = Collections.newSetFromMap(new IdentityHashMap<>());
     same.add(row);
     int cost = costs.of(row);
-    row.probe().goals().stream().filter(it -> leastCosts[it] == cost && subject.isWanted(it) && same.contains(cheapest.get(it))).forEach(own::set);
+    row.probe().goals().stream()
+        .filter(
+            it -> leastCosts[it] == cost && subject.isWanted(it) && same.contains(cheapest.get(it)))
+        .forEach(own::set);
     return own;
   }
 

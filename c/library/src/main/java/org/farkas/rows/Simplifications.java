@@ -115,7 +115,10 @@ record Simplifications(RowCosts costs, boolean least) {
 
   private LongStream numbers(
       Signature.Parameter parameter, int position, long value, boolean isMember) {
-    LongStream zero = (isMember || parameter.domain() == Signature.Domain.FLAGS) && value != 0 ? LongStream.of(0) : LongStream.empty();
+    LongStream zero =
+        (isMember || parameter.domain() == Signature.Domain.FLAGS) && value != 0
+            ? LongStream.of(0)
+            : LongStream.empty();
     LongStream others =
         switch (parameter.domain()) {
           case CLOSED -> LongStream.empty();

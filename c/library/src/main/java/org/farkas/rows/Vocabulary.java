@@ -3,9 +3,11 @@ package org.farkas.rows;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ public final class Vocabulary {
 
   private static final int MAX_LINE = 100;
   private static final int MAX_LINES = 3_000;
+  private static final int MAX_REMEMBERED = 50_000;
   private static final int MAX_KEYWORD = 2;
   private static final int ORDINARY_DIGITS = 4;
 
@@ -46,6 +49,7 @@ public final class Vocabulary {
   private final Set<String> knownPairs = new HashSet<>();
   private final Set<Long> knownNumbers;
   private final boolean hasSamples;
+  private final Map<String, Integer> distances = new HashMap<>();
 
   public Vocabulary(
       Collection<String> inputs, Collection<String> literals, Collection<Long> numbers) {
@@ -146,6 +150,13 @@ public final class Vocabulary {
    * tokens, that no sample has. So a part of a sample is as near as a whole one.
    */
   int distance(String text) {
+    if (distances.size() > MAX_REMEMBERED) {
+      distances.clear();
+    }
+    return distances.computeIfAbsent(text, this::measure);
+  }
+
+  private int measure(String text) {
     if (text.isEmpty() || keywords.contains(text)) {
       return 0;
     }

@@ -205,8 +205,7 @@ public record LinkedSuite(
     Stream.of(Helper.values())
         .filter(
             it ->
-                (it.resource().startsWith("expect_")
-                        || it == Helper.SHOWN)
+                (it.resource().startsWith("expect_") || it == Helper.SHOWN)
                     && !(style instanceof FindingsStyle)
                     && it.usedBy(body))
         .map(it -> style.helper(it.resource()).orElseGet(it::text))

@@ -35,7 +35,8 @@ record TestJudge(OpenProject project, Path file, Jobs jobs) {
   /** The test goes into the suite that has its name, or else into the first in which it builds. */
   Answers.Judgement judgement(String code) {
     List<Suite> suites =
-        project.checked(file, "", jobs).suites().stream().filter(it -> GivenTest.fits(it.text(), code))
+        project.checked(file, "", jobs).suites().stream()
+            .filter(it -> GivenTest.fits(it.text(), code))
             .sorted(
                 Comparator.comparing(
                     it -> !it.text().tests().contains(new GivenTest(it.text(), code).name())))
@@ -78,7 +79,13 @@ record TestJudge(OpenProject project, Path file, Jobs jobs) {
     Suite given = suite.with(test.inSuite());
     FileResults results = run(given, "");
     // That run fills in the results of rows that have none.
-    Suite with = project.isJava ? given : results.suites().stream().filter(it -> it.path().equals(suite.path())).findFirst().orElse(given);
+    Suite with =
+        project.isJava
+            ? given
+            : results.suites().stream()
+                .filter(it -> it.path().equals(suite.path()))
+                .findFirst()
+                .orElse(given);
     // The file may lack a suite of its own, which is no fault of a test of its library.
     List<ModuleReport.Change> known =
         project.checked(file, "", jobs).changes().getOrDefault("", List.of());

@@ -1,7 +1,5 @@
 package org.farkas.app.report;
 
-import org.farkas.report.Strength;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.nio.file.Path;
@@ -23,6 +21,7 @@ import org.farkas.base.json.RecordJson;
 import org.farkas.job.Version;
 import org.farkas.model.PreconditionKind;
 import org.farkas.report.BuildReport;
+import org.farkas.report.Strength;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.FileCoverage;
 import org.farkas.report.coverage.Omission;
@@ -222,7 +221,13 @@ final class CoverageReader {
         List.copyOf(warnings),
         List.copyOf(preconditions.values()),
         ProjectChecks.of(project),
-        untested, build, project.path("strength").valueStream().flatMap(it -> RecordJson.read(it, Strength.class).stream()).toList(),
+        untested,
+        build,
+        project
+            .path("strength")
+            .valueStream()
+            .flatMap(it -> RecordJson.read(it, Strength.class).stream())
+            .toList(),
         boards.stream().map(board -> board.result(all)).toList(),
         traceability.apply(all));
   }

@@ -1,7 +1,5 @@
 package org.farkas.report.console;
 
-import org.farkas.report.Strength;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +18,7 @@ import org.farkas.report.LibraryFunnel;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
+import org.farkas.report.Strength;
 import org.farkas.report.Totals;
 import org.farkas.report.Untested;
 import org.farkas.report.coverage.Printable;
@@ -142,17 +141,35 @@ public final class ProjectSummary {
 
   /** What this run has written outside the output folder. */
   private void installed() {
-    List<LibraryReport.Installed> all = report.libraries().stream().map(LibraryReport::installed).filter(it -> it.added() > 0).toList();
+    List<LibraryReport.Installed> all =
+        report.libraries().stream()
+            .map(LibraryReport::installed)
+            .filter(it -> it.added() > 0)
+            .toList();
     for (LibraryReport.Installed each : all) {
       line("");
-      line(Printable.line("Installed %s in %s".formatted(Phrases.count(each.added(), each.added() < each.rows() ? "more row" : "row"), each.file())));
+      line(
+          Printable.line(
+              "Installed %s in %s"
+                  .formatted(
+                      Phrases.count(each.added(), each.added() < each.rows() ? "more row" : "row"),
+                      each.file())));
       if (!each.buildLines().isEmpty()) {
         line(
             each.buildFile().isEmpty()
                 ? "To run them, add this rule to a Makefile at the root, or the like to your build:"
-                : Printable.line("The project's build has run them, with these new lines in %s:".formatted(each.buildFile())));
+                : Printable.line(
+                    "The project's build has run them, with these new lines in %s:"
+                        .formatted(each.buildFile())));
         line("");
-        each.buildLines().lines().forEach(it -> line(it.startsWith("\t") ? "\t" + Printable.line(it.strip()) : Printable.line(it)));
+        each.buildLines()
+            .lines()
+            .forEach(
+                it ->
+                    line(
+                        it.startsWith("\t")
+                            ? "\t" + Printable.line(it.strip())
+                            : Printable.line(it)));
       }
     }
     if (all.stream().anyMatch(it -> it.added() == it.rows())) {

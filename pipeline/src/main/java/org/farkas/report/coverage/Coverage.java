@@ -1,11 +1,10 @@
 package org.farkas.report.coverage;
 
-import org.farkas.report.Strength;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.report.BuildReport;
+import org.farkas.report.Strength;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,7 +29,8 @@ public record Coverage(
     List<String> preconditions,
     List<Check> checks,
     List<Omission> untested,
-    BuildReport build, List<Strength> strength,
+    BuildReport build,
+    List<Strength> strength,
     List<BoardResult> boards,
     Traceability traceability) {
 
@@ -72,7 +72,10 @@ public record Coverage(
         warnings,
         preconditions,
         checks,
-        untested, build, strength, boards,
+        untested,
+        build,
+        strength,
+        boards,
         traceability);
   }
 

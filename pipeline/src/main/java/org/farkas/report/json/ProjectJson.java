@@ -1,7 +1,5 @@
 package org.farkas.report.json;
 
-import org.farkas.report.Strength;
-
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.stream.Stream;
@@ -11,6 +9,7 @@ import org.farkas.report.AppliedJustification;
 import org.farkas.report.BuildReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
+import org.farkas.report.Strength;
 import org.farkas.report.Totals;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
@@ -54,7 +53,7 @@ public final class ProjectJson {
     }
     if (!report.libraries().isEmpty()) {
       RecordJson.write(json, "libraries", report.libraries());
- RecordJson.write(json, "strength", Strength.of(report));
+      RecordJson.write(json, "strength", Strength.of(report));
     }
     RecordJson.write(json, "failures", report.failures());
     JsonText.objects(json, "untested", report.untested(), this::untested);

@@ -48,7 +48,9 @@ final class EngineProcess implements AutoCloseable {
       String start = "{\"" + kind + "\":";
       return lines.parallelStream()
           .filter(it -> it.startsWith(start) && it.endsWith("}}"))
-          .map(it -> RecordJson.parse(it.substring(start.length(), it.length() - 1), type)).toList().stream();
+          .map(it -> RecordJson.parse(it.substring(start.length(), it.length() - 1), type))
+          .toList()
+          .stream();
     }
 
     <T extends Record> T one(String kind, Class<T> type) {
@@ -107,7 +109,9 @@ final class EngineProcess implements AutoCloseable {
   /** Waits for a signal, and moves the messages before it to a list. */
   private String take(List<String> lines, long millis) throws IOException, InterruptedException {
     String signal = null;
-    for (long waited = 0; signal == null && waited < millis + MARGIN_MILLIS; waited += POLL_MILLIS) {
+    for (long waited = 0;
+        signal == null && waited < millis + MARGIN_MILLIS;
+        waited += POLL_MILLIS) {
       Deadline.check();
       signal = signals.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -115,7 +119,8 @@ final class EngineProcess implements AutoCloseable {
       if (FullDisk.isFull(output)) {
         throw FullDisk.failure(output.resolveSibling(""), FullDisk.SCRATCH_ADVICE);
       }
-      throw LibraryProgram.failure("its search cannot run: " + (signal == null ? "it takes too long" : cause()));
+      throw LibraryProgram.failure(
+          "its search cannot run: " + (signal == null ? "it takes too long" : cause()));
     }
     lines.addAll(Files.readAllLines(output, StandardCharsets.ISO_8859_1));
     Files.writeString(output, "");

@@ -1,8 +1,7 @@
 package org.farkas.library.engine;
 
-import java.util.Arrays;
-
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -213,7 +212,12 @@ final class EngineSubject implements Subject, Inspector {
                             .findFirst()
                             .map(
                                 it ->
-                                    new Sight(it.hash(), it.size(), it.values(), row.revisits()))))
+                                    new Sight(
+                                        it.hash(),
+                                        it.size(),
+                                        it.values(),
+                                        row.revisits(),
+                                        row.usesFolder() || row.usesStubs()))))
         .toList();
   }
 

@@ -249,6 +249,11 @@ final class BodyText {
             : printer.views.formOf(
                 parameter,
                 parameter.role() == Role.VARIABLE ? parameter.pointee() : parameter.declared());
+    if (form.kind() == Form.Kind.OBJECT
+        && names.nameOf(place).filter(writer::holdsStructures).isPresent()) {
+      return "SHOW_EACH(%s, %s)"
+          .formatted(value, printer.viewText.object(form.view(), value + "[index]", true, false));
+    }
     boolean isObject = names.nameOf(place).map(writer::isObject).orElse(form.byValue());
     return form.kind() == Form.Kind.OBJECT
         ? printer.viewText.object(form.view(), value, isObject, parameter.isConstant())

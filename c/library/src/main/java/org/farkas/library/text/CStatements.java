@@ -72,6 +72,11 @@ final class CStatements extends Statements {
     return values.contains(variable);
   }
 
+  @Override
+  boolean holdsStructures(String variable) {
+    return arrays.contains(variable) && maker(variable).pointee() instanceof CType.Record;
+  }
+
   private List<String> arguments(ApiOperation operation, Scenario.Operation step) {
     List<ScenarioValue> given =
         operation.parameters().stream()

@@ -119,7 +119,14 @@ final class CppStatements extends Statements {
         DataParameter data = DataParameter.of(it).orElseThrow();
         yield cpp.passing() != Passing.STRING
             ? converted(parameter, CType.Int.CHAR, true, data.text(), exact)
-            : exact || data.isSized() ? cpp.spelling() + stringArguments(data) : data.text();
+            : exact || data.isSized()
+                // With parentheses, the argument of a constructor would declare a function.
+                ? cpp.spelling()
+                    + "{"
+                    + data.text()
+                    + (data.isSized() ? ", " + data.size() : "")
+                    + "}"
+                : data.text();
       }
       case ScenarioValue.Composed it when it.form().equals(LibraryCalls.FILE) -> {
         ScenarioValue contents = it.parts().firstEntry().getValue();

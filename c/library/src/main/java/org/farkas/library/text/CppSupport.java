@@ -93,9 +93,9 @@ public final class CppSupport {
     return type.matches("[^<]*\\(.*") ? "farkas_type<" + type + ">" : type;
   }
 
-
   /** The text of an installed file that starts with some includes. */
   public static InstalledText installed(CppInterface cpp, String includes) {
-    return new InstalledText(true, includes, words -> forCalls(cpp, words), Set.of(), List.of("farkas_calls();"));
+    return new InstalledText(
+        true, includes, words -> forCalls(cpp, words), Set.of(), List.of("farkas_calls();"));
   }
 }

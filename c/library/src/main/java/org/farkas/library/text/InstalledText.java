@@ -1,8 +1,6 @@
 package org.farkas.library.text;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -20,7 +18,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record InstalledText(
-    boolean isCpp, String includes, Function<Set<String>, String> support, Set<String> roots, List<String> resets) {
+    boolean isCpp,
+    String includes,
+    Function<Set<String>, String> support,
+    Set<String> roots,
+    List<String> resets) {
   /** The header calls a function of this name before each row. */
   public static final String RESET = "row_reset";
 
@@ -57,15 +59,28 @@ public record InstalledText(
 
   /** What lets Farkas run an installed file without its framework. It stands before the file. */
   public String runner() {
-    return "#define ROW(call, expected) ROW_RUN(call)\n#define rows_done() 0\n" + part(isCpp ? "plain.hpp" : "plain.h");
+    return "#define ROW(call, expected) ROW_RUN(call)\n#define rows_done() 0\n"
+        + part(isCpp ? "plain.hpp" : "plain.h");
   }
 
   /** The start of a new file. It tells the compiler to keep quiet about some warnings. */
   public String start(String library, Set<String> warnings) {
     String pragmas =
-        warnings.stream().map("#pragma GCC diagnostic ignored \"-W%s\"\n"::formatted).collect(Collectors.joining());
+        warnings.stream()
+            .map("#pragma GCC diagnostic ignored \"-W%s\"\n"::formatted)
+            .collect(Collectors.joining());
     return HEAD.formatted(library)
-        + (warnings.isEmpty() ? "" : "#ifdef __GNUC__\n" + (warnings.size() > 1 || !warnings.contains("deprecated-declarations") ? "#pragma GCC diagnostic ignored \"-Wpragmas\"\n#ifdef __clang__\n#pragma GCC diagnostic ignored \"-Wunknown-warning-option\"\n#endif\n" : "") + pragmas + "#endif\n")
+        + (warnings.isEmpty()
+            ? ""
+            : "#ifdef __GNUC__\n"
+                + (warnings.size() > 1 || !warnings.contains("deprecated-declarations")
+                    ? "#pragma GCC diagnostic ignored \"-Wpragmas\"\n"
+                        + "#ifdef __clang__\n"
+                        + "#pragma GCC diagnostic ignored \"-Wunknown-warning-option\"\n"
+                        + "#endif\n"
+                    : "")
+                + pragmas
+                + "#endif\n")
         + includes
         + "\n";
   }
@@ -85,7 +100,11 @@ public record InstalledText(
   public List<String> resetsFor(String code) {
     Set<String> words = Set.copyOf(CLexer.words(code));
     return resets.stream()
-        .filter(it -> CLexer.words(it).stream().filter(word -> word.startsWith("farkas_")).allMatch(words::contains))
+        .filter(
+            it ->
+                CLexer.words(it).stream()
+                    .filter(word -> word.startsWith("farkas_"))
+                    .allMatch(words::contains))
         .toList();
   }
 
@@ -103,6 +122,8 @@ public record InstalledText(
     if (!isCpp) {
       return "static void %s(void)\n{\n%s}\n".formatted(table.name(), rows);
     }
-    return "TEST(%s) {\n%s}\n".formatted(isSplit(table) ? table.id().replaceFirst("_", ", ") : table.id() + ", rows", rows);
+    return "TEST(%s) {\n%s}\n"
+        .formatted(
+            isSplit(table) ? table.id().replaceFirst("_", ", ") : table.id() + ", rows", rows);
   }
 }

@@ -33,6 +33,7 @@ public final class NamedSteps {
   private final SequencedMap<String, ScenarioValue> objects = new LinkedHashMap<>();
   private final Map<Place, String> names = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
+  private final Set<Place> lists = new HashSet<>();
 
   /** The places whose results need variables. */
   private final Set<Place> used = new HashSet<>();
@@ -102,6 +103,9 @@ public final class NamedSteps {
     }
     Place result = Place.result(step.id());
     ApiParameter made = operation.result();
+    if (operation.purpose() == ApiOperation.Purpose.ARRAY) {
+      lists.add(result);
+    }
     // An object of a class must live until the end of the calls.
     boolean isKept =
         !isThrown
@@ -245,7 +249,7 @@ public final class NamedSteps {
   private String name(Place place, ApiParameter parameter) {
     PoolType type = api.types().get(parameter.type());
     String stem = parameter.name().replaceFirst(".*\\.", "");
-    if (type.type() instanceof CType.Pointer && place.isResult()) {
+    if (place.isResult() && (type.type() instanceof CType.Pointer || lists.contains(place))) {
       stem = "list";
     } else if (!stem.matches("[A-Za-z]\\w*")
         || (!type.isData() && (parameter.role() == Role.VARIABLE || stem.length() < 3))) {

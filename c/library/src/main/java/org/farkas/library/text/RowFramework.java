@@ -36,7 +36,8 @@ public record RowFramework(Kind kind, String header) {
     }
   }
 
-  private static final Pattern INCLUDE = Pattern.compile("(?m)^\\h*#\\h*include\\h*([<\"]([\\w./-]+)[>\"])");
+  private static final Pattern INCLUDE =
+      Pattern.compile("(?m)^\\h*#\\h*include\\h*([<\"]([\\w./-]+)[>\"])");
 
   /** The framework that most of some test files include, if tests in this language can use it. */
   public static RowFramework of(List<String> tests, boolean isCpp) {
@@ -45,7 +46,8 @@ public record RowFramework(Kind kind, String header) {
         .flatMap(
             include ->
                 Stream.of(Kind.values())
-                    .filter(it -> include.group(2).matches(it.headers) && (it == Kind.CMOCKA) != isCpp)
+                    .filter(
+                        it -> include.group(2).matches(it.headers) && (it == Kind.CMOCKA) != isCpp)
                     .map(it -> new RowFramework(it, include.group(1))))
         .collect(Collectors.groupingBy(it -> it, LinkedHashMap::new, Collectors.counting()))
         .entrySet()

@@ -22,6 +22,7 @@ public final class RowHelpers {
           Map.entry("SHOW_NAME", "name_list.c"),
           Map.entry("SHOW_AT", "show_at.c"),
           Map.entry("SHOW_ARRAY", "show_array.c"),
+          Map.entry("SHOW_EACH", "show_each.c"),
           Map.entry("show_value", "show_value.cpp"),
           Map.entry("show_calls", "show_calls.c"),
           Map.entry("REPEAT", "repeat.c"),

@@ -127,15 +127,20 @@ public final class RowPrinter {
             .filter(it -> it.turns().isEmpty())
             .collect(Collectors.groupingBy(Fixture::of, LinkedHashMap::new, Collectors.toList()));
     List<Row> withoutFixture = new ArrayList<>();
+    List<Map.Entry<Body, Optional<Fixture>>> bodies = new ArrayList<>();
     byFixture.forEach(
         (fixture, own) -> {
           if (fixture.isEmpty() || own.size() == 1) {
             withoutFixture.addAll(own);
           } else {
-            Body.group(own, signatures).forEach(it -> write(it, fixture, source, add));
+            Body.group(own, signatures).forEach(it -> bodies.add(Map.entry(it, fixture)));
           }
         });
-    Body.group(withoutFixture, signatures).forEach(it -> write(it, Optional.empty(), source, add));
+    Body.group(withoutFixture, signatures)
+        .forEach(it -> bodies.add(Map.entry(it, Optional.empty())));
+    // The body with the most rows gets the name without a number.
+    bodies.sort(Comparator.comparingInt(it -> -it.getKey().rows().size()));
+    bodies.forEach(it -> write(it.getKey(), it.getValue(), source, add));
     for (Row loop : rows.stream().filter(it -> !it.turns().isEmpty()).toList()) {
       BodyText text = new BodyText(this, Body.group(loop.turns(), signatures).getFirst(), true);
       add.accept(
@@ -151,9 +156,7 @@ public final class RowPrinter {
         row.has(Row.Trait.KEEPS_BLOCKS) && target.checksLeaks
             ? "KEEPING_MEMORY(%s)".formatted(call)
             : call;
-    return row.has(Row.Trait.USES_FOLDER)
-        ? "IN_FOLDER(%s)".formatted(text)
-        : text;
+    return row.has(Row.Trait.USES_FOLDER) ? "IN_FOLDER(%s)".formatted(text) : text;
   }
 
   private void write(
@@ -230,11 +233,14 @@ public final class RowPrinter {
         || IntStream.range(0, step.arguments().size())
             .anyMatch(
                 i ->
-                    operation.part(i).role() == ApiParameter.Role.CALLBACK && step.arguments().get(i).mode() == Argument.Mode.VALUE && logs(api.callbacks().get((int) step.arguments().get(i).value())));
+                    operation.part(i).role() == ApiParameter.Role.CALLBACK
+                        && step.arguments().get(i).mode() == Argument.Mode.VALUE
+                        && logs(api.callbacks().get((int) step.arguments().get(i).value())));
   }
 
   private boolean logs(String callback) {
-    return api.fakes().stream().anyMatch(it -> it.name().equals(callback) && it.kind() == FakeFunction.Kind.RECORD);
+    return api.fakes().stream()
+        .anyMatch(it -> it.name().equals(callback) && it.kind() == FakeFunction.Kind.RECORD);
   }
 
   private String macro(Fixture fixture, BodyText user) {

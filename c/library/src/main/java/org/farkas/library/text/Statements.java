@@ -79,6 +79,11 @@ public abstract sealed class Statements permits CStatements, CppStatements {
   /** Whether a variable is its object or refers to it. The others are pointers or arrays. */
   abstract boolean isObject(String variable);
 
+  /** Whether a variable is an array of structures. */
+  boolean holdsStructures(String variable) {
+    return false;
+  }
+
   String pointer(String variable) {
     return isObject(variable) ? "&" + variable : variable;
   }

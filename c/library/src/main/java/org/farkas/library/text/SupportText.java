@@ -1,7 +1,5 @@
 package org.farkas.library.text;
 
-import org.farkas.library.engine.SystemStubs;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +13,7 @@ import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
 import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
+import org.farkas.library.engine.SystemStubs;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -255,11 +254,13 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
         : "farkas_out->%s = %s;".formatted(member(result), value);
   }
 
-
   /** The fakes and helpers that an installed file may need. Its calls reach the real system. */
   public InstalledText installed(String includes) {
     Set<String> missing =
-        api.fakes().stream().filter(it -> it.isStub() && !SystemStubs.isStub(it.label())).map(FakeFunction::name).collect(Collectors.toSet());
+        api.fakes().stream()
+            .filter(it -> it.isStub() && !SystemStubs.isStub(it.label()))
+            .map(FakeFunction::name)
+            .collect(Collectors.toSet());
     return new InstalledText(
         false,
         includes,
@@ -268,7 +269,9 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
                 + part("items", true)
                 + part("streams", true)
                 + shared(false, words::contains)
-                + ListAdapter.of(api).stream().map(it -> it.definition(call -> call)).collect(Collectors.joining()),
+                + ListAdapter.of(api).stream()
+                    .map(it -> it.definition(call -> call))
+                    .collect(Collectors.joining()),
         missing,
         resets());
   }

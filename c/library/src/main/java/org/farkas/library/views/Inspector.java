@@ -16,8 +16,9 @@ public interface Inspector {
    *
    * @param values how many of its values are not zero, NULL or empty
    * @param revisits whether it has met an object twice
+   * @param usesSystem whether its run has needed files, or a stub of the system
    */
-  record Sight(long hash, int size, int values, boolean revisits) {}
+  record Sight(long hash, int size, int values, boolean revisits, boolean usesSystem) {}
 
   /** Tells the search the views as they are now. */
   void define(Views views);

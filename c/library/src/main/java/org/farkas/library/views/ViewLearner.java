@@ -1,7 +1,5 @@
 package org.farkas.library.views;
 
-import java.util.regex.Pattern;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.frontend.clang.api.CallForm;
@@ -46,7 +45,9 @@ public final class ViewLearner {
   private static final int PROBES_PER_REVISIT = 4;
 
   /** Such a call changes other objects than those on which it was tried. */
-  private static final Pattern ACTION = Pattern.compile("(?i)(^|_)(clear|reset|remove|delete|free|destroy|close|flush|set|init)(_|$)");
+  private static final Pattern ACTION =
+      Pattern.compile(
+          "(?i)(^|_)(clear|reset|remove|delete|free|destroy|close|flush|set|init)(_|$)");
 
   private final LibraryApi api;
   private final MemberViews members;
@@ -55,6 +56,9 @@ public final class ViewLearner {
   private final Subject subject;
   private SortedMap<Integer, List<List<Step>>> probes = new TreeMap<>();
   private long end;
+
+  /** Those that use the system without any view. */
+  private final Set<List<Step>> probesOfSystem = new HashSet<>();
 
   /** Some parts, with what they have shown of each object of their type. */
   private record Trial(int type, List<ViewPart> parts, List<Optional<Sight>> sights) {
@@ -151,12 +155,19 @@ public final class ViewLearner {
 
   private boolean isConstantGetter(ViewPart part) {
     return part.kind() == ViewPart.Kind.GETTER
-        && api.operations().get(part.operation()).part(part.inputs().indexOf(new ViewPart.Input(ViewPart.Source.SUBJECT, 0))).isConstant();
+        && api.operations()
+            .get(part.operation())
+            .part(part.inputs().indexOf(new ViewPart.Input(ViewPart.Source.SUBJECT, 0)))
+            .isConstant();
   }
 
   private boolean isField(ViewPart part) {
     return part.kind() == ViewPart.Kind.GETTER
-        && api.operations().get(part.operation()).cpp().filter(it -> it.form() instanceof CallForm.Field).isPresent();
+        && api.operations()
+            .get(part.operation())
+            .cpp()
+            .filter(it -> it.form() instanceof CallForm.Field)
+            .isPresent();
   }
 
   private List<ViewPart> partsOf(int type) {
@@ -202,6 +213,9 @@ public final class ViewLearner {
     run(trials);
     for (Trial each : trials) {
       List<List<Step>> all = probes.getOrDefault(each.type, List.of());
+      IntStream.range(0, each.sights.size())
+          .filter(i -> each.sights.get(i).filter(Sight::usesSystem).isPresent())
+          .forEach(i -> probesOfSystem.add(all.get(i)));
       probes.put(
           each.type,
           IntStream.range(0, each.sights.size())
@@ -210,6 +224,16 @@ public final class ViewLearner {
               .toList());
     }
     probes.values().removeIf(List::isEmpty);
+  }
+
+  /** A getter that saves its object changes no memory, but more than a view may. */
+  private boolean usesSystem(Trial trial) {
+    List<List<Step>> own = probes.getOrDefault(trial.type, List.of());
+    return IntStream.range(0, trial.sights.size())
+        .anyMatch(
+            i ->
+                trial.sights.get(i).filter(Sight::usesSystem).isPresent()
+                    && !probesOfSystem.contains(own.get(i)));
   }
 
   /** Tries groups of forms, and returns by type the best form of each group that has one. */
@@ -224,7 +248,7 @@ public final class ViewLearner {
     groups.keySet().forEach(it -> byType.put(it, new ArrayList<>()));
     for (List<Trial> forms : all) {
       forms.stream()
-          .filter(Trial::works)
+          .filter(it -> it.works() && !usesSystem(it))
           .reduce((one, other) -> rating(other) > rating(one) ? other : one)
           .ifPresent(it -> byType.getOrDefault(it.type, new ArrayList<>()).add(it));
     }
@@ -327,12 +351,20 @@ public final class ViewLearner {
           each.part().singles().anyMatch(it -> it.takes(ViewPart.Source.INDEXED_ITEM));
       boolean isMember = each.part().kind() == ViewPart.Kind.MEMBER;
       boolean isNew =
-          patterns.add(pattern) || (!isMember && (each.variety() < MANY_PROBES || !each.part().isSingle())) || each.variety() <= 2
+          patterns.add(pattern)
+              || (!isMember && (each.variety() < MANY_PROBES || !each.part().isSingle()))
+              || each.variety() <= 2
               || trials.getFirst().part().kind() == ViewPart.Kind.MEMBER;
-      boolean isStatus = each.variety() <= 2 && each.part().kind() == ViewPart.Kind.GETTER && !isConstantGetter(each.part()) && ACTION.matcher(each.part().label()).find();
-      boolean isIdle = isStatus || (each.variety() == 1 && each.values() > 0 && hashes.size() >= MANY_PROBES);
+      boolean isStatus =
+          each.variety() <= 2
+              && each.part().kind() == ViewPart.Kind.GETTER
+              && !isConstantGetter(each.part())
+              && ACTION.matcher(each.part().label()).find();
+      boolean isIdle =
+          isStatus || (each.variety() == 1 && each.values() > 0 && hashes.size() >= MANY_PROBES);
       boolean isLoop = !each.part().isSingle() && each.part().kind() != ViewPart.Kind.SPARSE;
-      if ((each.values() > 0 || isMember || isConstantGetter(each.part()) || isLoop) && isNew
+      if ((each.values() > 0 || isMember || isConstantGetter(each.part()) || isLoop)
+          && isNew
           && !isIdle
           && !(isItemLoop && hasItemLoop)) {
         kept.add(each);
@@ -361,8 +393,15 @@ public final class ViewLearner {
   private void addDescents(int type, List<Trial> trials) {
     List<ViewPart> descents =
         trials.stream()
-            .filter(it -> descends(it.part()) && (it.part().form().release() == Form.NONE || it.variety() > 1))
-            .filter(it -> it.values() > 0 || isField(it.part()) || it.part().headSize() > 0
+            .filter(
+                it ->
+                    descends(it.part())
+                        && (it.part().form().release() == Form.NONE || it.variety() > 1))
+            .filter(
+                it ->
+                    it.values() > 0
+                        || isField(it.part())
+                        || it.part().headSize() > 0
                         || it.part()
                             .singles()
                             .anyMatch(

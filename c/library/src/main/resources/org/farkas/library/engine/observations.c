@@ -111,7 +111,11 @@ static int can_view(const struct object *object, int view) {
 static void observe_view(const struct object *object, int view) {
   observer.viewed = object;
   start_showing();
-  show_object(view, *object->variable, object->of_test);
+  int width = library.types[object->type].size;
+  int count = object->is_array && width > 0 ? object->size / width : 1;
+  for (int i = 0; i < count; i++) {
+    show_object(view, (byte *)*object->variable + i * width, object->of_test);
+  }
   observer.viewed = 0;
   observe(object->id, object->part, SHOWS_VALUE, "");
 }

@@ -359,7 +359,7 @@ void print_mutants(void) {
 }
 
 void print_end(const char *statistics) {
-  
+
   begin_message("end");
   json_put_string(&line, "statistics", statistics);
   json_put_number(&line, "millis", now_millis());

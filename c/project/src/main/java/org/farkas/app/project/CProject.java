@@ -340,7 +340,10 @@ public final class CProject implements Project, AutoCloseable {
     order = ModuleOrder.of(modules, layout, left);
     ProjectJob.Outcome outcome = new ProjectJob(this, left, user, whole).run();
     ExitStatus status = outcome.status().and(header);
-    for (DiagnosticException each : whole.cancelled() ? List.<DiagnosticException>of() : ProjectLibraries.installErrors(libraryOptions, options, libraries())) {
+    for (DiagnosticException each :
+        whole.cancelled()
+            ? List.<DiagnosticException>of()
+            : ProjectLibraries.installErrors(libraryOptions, options, libraries())) {
       status = status.and(user.failed("", each));
     }
     if (outcome.report().failures().isEmpty() && !whole.cancelled()) {

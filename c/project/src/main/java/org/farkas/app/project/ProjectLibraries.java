@@ -1,10 +1,5 @@
 package org.farkas.app.project;
 
-import org.farkas.app.project.buildsystem.TrialBuild;
-import org.farkas.base.DiagnosticException;
-import org.farkas.report.LibraryReport;
-import org.farkas.report.coverage.Printable;
-
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.app.project.buildsystem.TrialBuild;
 import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.app.project.library.Libraries;
 import org.farkas.app.project.library.LibraryContext;
@@ -25,8 +21,11 @@ import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.Budget;
+import org.farkas.base.DiagnosticException;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.report.LibraryReport;
+import org.farkas.report.coverage.Printable;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -51,7 +50,8 @@ final class ProjectLibraries {
                         it,
                         wishes.fixtures()
                             + " "
-                            + wishes.tolerated() + (wishes.installs() ? " install" : "")
+                            + wishes.tolerated()
+                            + (wishes.installs() ? " install" : "")
                             + " "
                             + options.askedMillis()));
     Optional<LibraryAttempt> attempt = possible.filter(it -> !it.wasMade());
@@ -125,7 +125,11 @@ final class ProjectLibraries {
             project.tree.isPresent(),
             it -> open(project, linkable(project).getOrDefault(it.file(), it)),
             project.linked.readings,
-            new TrialBuild.Setup(project.root(), project.inventory.build().origin(), project.inventory.selection.build(), project.all.stream().map(it -> project.root().resolve(it.file())).toList())),
+            new TrialBuild.Setup(
+                project.root(),
+                project.inventory.build().origin(),
+                project.inventory.selection.build(),
+                project.all.stream().map(it -> project.root().resolve(it.file())).toList())),
         project.layout,
         options,
         it -> known.computeIfAbsent(it, project.optionsOf),
@@ -144,10 +148,11 @@ final class ProjectLibraries {
         .engine();
   }
 
-
   /** Why rows that the user wants in the project are not there, or have not run. */
-  static List<DiagnosticException> installErrors(LibraryOptions wishes, ProjectOptions options, List<LibraryReport> reports) {
-    List<LibraryReport.Installed> all = reports.stream().map(LibraryReport::installed).filter(it -> !it.file().isEmpty()).toList();
+  static List<DiagnosticException> installErrors(
+      LibraryOptions wishes, ProjectOptions options, List<LibraryReport> reports) {
+    List<LibraryReport.Installed> all =
+        reports.stream().map(LibraryReport::installed).filter(it -> !it.file().isEmpty()).toList();
     if (wishes.installs() && options.writesSuites() && all.isEmpty()) {
       return List.of(
           DiagnosticException.user(

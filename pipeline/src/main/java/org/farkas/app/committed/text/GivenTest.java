@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
 
-/** The code of one test for a suite, or rows for one of its tests. Helpers and imports may stand before a test. */
+/**
+ * The code of one test for a suite, or rows for one of its tests. Helpers and imports may stand
+ * before a test.
+ */
 @NullMarked
 public final class GivenTest {
   private static final Pattern IMPORT = Pattern.compile("(?m)^\\s*import\\s[\\w.*\\s]+;");
@@ -72,7 +75,9 @@ public final class GivenTest {
     return !isRow(text) || withRows(suite, text).isPresent();
   }
 
-  /** The first test that uses the body of some rows, or else any test with rows, with them added. */
+  /**
+   * The first test that uses the body of some rows, or else any test with rows, with them added.
+   */
   private static Optional<String> withRows(SuiteText suite, String rows) {
     String body = new Tokens(rows).text(2);
     return suite
@@ -83,7 +88,8 @@ public final class GivenTest {
             test -> {
               Tokens tokens = test.tokens();
               int end = tokens.end(tokens.next(tokens.texts().toList().lastIndexOf(ROW), ";"));
-              String added = ("\n" + rows.strip().replaceFirst("\\)$", ");").indent(4)).stripTrailing();
+              String added =
+                  ("\n" + rows.strip().replaceFirst("\\)$", ");").indent(4)).stripTrailing();
               return test.text().substring(0, end) + added + test.text().substring(end);
             });
   }

@@ -59,6 +59,12 @@ public final class Piece {
     return tokens.is(1, "define") && name().startsWith(TABLE);
   }
 
+  /** Whether it is a view, a fixture or a body. The common helpers have attributes too. */
+  public boolean isSharedByRows() {
+    return name().matches("WITH_\\w+")
+        || (name().matches("(call|show)_\\w+") && tokens.is(1, "void"));
+  }
+
   /** Whether it has a statement for each stub of a C suite. */
   boolean resetsState() {
     return name().equals("farkas_reset") && mentions("{");

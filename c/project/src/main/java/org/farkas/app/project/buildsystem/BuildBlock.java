@@ -13,7 +13,8 @@ import org.jspecify.annotations.NullMarked;
  * @param tried the lines for the trial. They lack the condition if the trial has no other tests.
  */
 @NullMarked
-public record BuildBlock(Path file, String text, boolean hasFramework, List<String> arguments, String tried) {
+public record BuildBlock(
+    Path file, String text, boolean hasFramework, List<String> arguments, String tried) {
   /** A build file with some lines at its end, and with its own kind of line ends. */
   public static String appended(String old, String lines) {
     String end = old.contains("\r\n") ? "\r\n" : "\n";

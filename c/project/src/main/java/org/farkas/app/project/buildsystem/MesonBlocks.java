@@ -23,10 +23,13 @@ import org.jspecify.annotations.NullMarked;
 record MesonBlocks(Path root, Path folder, TestProgram test) {
   private static final int MAX_TARGETS = 4;
   private static final Pattern LIBRARY =
-      Pattern.compile("(?m)^\\s*(\\w+)\\s*=\\s*(declare_dependency|(?:\\w+_)?librar(?:y|ies))\\s*\\(\\s*(?:'([^']*)')?");
-  private static final Pattern DEPENDENCY = Pattern.compile("(?m)^\\s*(\\w+)\\s*=\\s*dependency\\s*\\(\\s*'([^']*)'");
+      Pattern.compile(
+          "(?m)^\\s*(\\w+)\\s*=\\s*(declare_dependency|(?:\\w+_)?librar(?:y|ies))\\s*\\(\\s*(?:'([^']*)')?");
+  private static final Pattern DEPENDENCY =
+      Pattern.compile("(?m)^\\s*(\\w+)\\s*=\\s*dependency\\s*\\(\\s*'([^']*)'");
   private static final Pattern SWITCH =
-      Pattern.compile("option\\s*\\(\\s*'((?:(?:build|enable|with|unit)[-_]?)?test(?:s|ing)?)'[^)]*?type\\s*:\\s*'(boolean|feature)'");
+      Pattern.compile(
+          "option\\s*\\(\\s*'((?:(?:build|enable|with|unit)[-_]?)?test(?:s|ing)?)'[^)]*?type\\s*:\\s*'(boolean|feature)'");
 
   private String texts(String... names) {
     return Stream.of(names)
@@ -38,28 +41,60 @@ record MesonBlocks(Path root, Path folder, TestProgram test) {
 
   List<BuildBlock> all() {
     String text = texts(MesonBuild.FILE_NAME);
-    Optional<MatchResult> option = SWITCH.matcher(texts("meson.options", "meson_options.txt")).results().findFirst();
+    Optional<MatchResult> option =
+        SWITCH.matcher(texts("meson.options", "meson_options.txt")).results().findFirst();
     boolean isFeature = option.filter(it -> it.group(2).equals("feature")).isPresent();
     String condition =
-        option.map(it -> (isFeature ? "not get_option('%s').disabled()" : "get_option('%s')").formatted(it.group(1))).orElse("not meson.is_subproject()");
+        option
+            .map(
+                it ->
+                    (isFeature ? "not get_option('%s').disabled()" : "get_option('%s')")
+                        .formatted(it.group(1)))
+            .orElse("not meson.is_subproject()");
     Function<Boolean, List<String>> arguments =
-        on -> option.stream().map(it -> "-D%s=%s".formatted(it.group(1), isFeature ? (on ? "enabled" : "disabled") : on)).toList();
+        on ->
+            option.stream()
+                .map(
+                    it ->
+                        "-D%s=%s"
+                            .formatted(it.group(1), isFeature ? (on ? "enabled" : "disabled") : on))
+                .toList();
     Optional<String> framework =
-        test.framework().flatMap(name -> DEPENDENCY.matcher(text).results().filter(it -> name.matcher(it.group(2)).find()).map(it -> it.group(1)).findFirst());
+        test.framework()
+            .flatMap(
+                name ->
+                    DEPENDENCY
+                        .matcher(text)
+                        .results()
+                        .filter(it -> name.matcher(it.group(2)).find())
+                        .map(it -> it.group(1))
+                        .findFirst());
 
     List<MatchResult> targets =
         LIBRARY
             .matcher(text)
             .results()
-            .sorted(Comparator.comparing(it -> isDependency(it) ? 1 : test.library().equals(it.group(3)) ? 0 : 2))
+            .sorted(
+                Comparator.comparing(
+                    it -> isDependency(it) ? 1 : test.library().equals(it.group(3)) ? 0 : 2))
             .limit(MAX_TARGETS)
             .toList();
     List<BuildBlock> all = new ArrayList<>();
     Path file = folder.resolve(MesonBuild.FILE_NAME);
     for (MatchResult target : targets) {
-      framework.map(it -> block(condition, target, List.of(it))).ifPresent(it -> all.add(new BuildBlock(file, it, true, arguments.apply(true), it)));
+      framework
+          .map(it -> block(condition, target, List.of(it)))
+          .ifPresent(it -> all.add(new BuildBlock(file, it, true, arguments.apply(true), it)));
     }
-    targets.forEach(it -> all.add(new BuildBlock(file, block(condition, it, List.of()), false, arguments.apply(false), block("true", it, List.of()))));
+    targets.forEach(
+        it ->
+            all.add(
+                new BuildBlock(
+                    file,
+                    block(condition, it, List.of()),
+                    false,
+                    arguments.apply(false),
+                    block("true", it, List.of()))));
     return all;
   }
 
@@ -68,10 +103,14 @@ record MesonBlocks(Path root, Path folder, TestProgram test) {
   }
 
   private String block(String condition, MatchResult target, List<String> frameworks) {
-    List<String> dependencies = Stream.concat(Stream.of(target.group(1)).filter(_ -> isDependency(target)), frameworks.stream()).toList();
+    List<String> dependencies =
+        Stream.concat(
+                Stream.of(target.group(1)).filter(_ -> isDependency(target)), frameworks.stream())
+            .toList();
     List<String> lines = new ArrayList<>();
     lines.add("if " + condition);
-    lines.add("  test('%1$s', executable('%1$s', %2$s,".formatted(test.name(), quoted(test.source())));
+    lines.add(
+        "  test('%1$s', executable('%1$s', %2$s,".formatted(test.name(), quoted(test.source())));
     if (!isDependency(target)) {
       lines.add("    link_with: %s,".formatted(target.group(1)));
     }
@@ -81,7 +120,12 @@ record MesonBlocks(Path root, Path folder, TestProgram test) {
     if (!test.isCpp() && !test.standard().isEmpty()) {
       lines.add("    override_options: ['c_std=gnu%s'],".formatted(test.standard()));
     }
-    lines.add("    include_directories: include_directories(%s)))".formatted(test.includeFolders().stream().map(this::quoted).collect(Collectors.joining(", "))));
+    lines.add(
+        "    include_directories: include_directories(%s)))"
+            .formatted(
+                test.includeFolders().stream()
+                    .map(this::quoted)
+                    .collect(Collectors.joining(", "))));
     lines.add("endif");
     return test.marked(lines);
   }

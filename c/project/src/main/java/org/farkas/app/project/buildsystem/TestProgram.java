@@ -16,7 +16,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record TestProgram(
-    String name, Path source, String library, String standard, List<Path> includeFolders, Optional<Pattern> framework) {
+    String name,
+    Path source,
+    String library,
+    String standard,
+    List<Path> includeFolders,
+    Optional<Pattern> framework) {
   boolean isCpp() {
     return Language.of(source) == Language.CPP;
   }

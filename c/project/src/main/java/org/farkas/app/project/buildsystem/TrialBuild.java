@@ -19,7 +19,9 @@ import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFolder;
 import org.jspecify.annotations.NullMarked;
 
-/** Builds and runs a new test with a project's own CMake or Meson files, in a copy of the project. */
+/**
+ * Builds and runs a new test with a project's own CMake or Meson files, in a copy of the project.
+ */
 @NullMarked
 public final class TrialBuild implements AutoCloseable {
   private final Setup setup;
@@ -35,7 +37,8 @@ public final class TrialBuild implements AutoCloseable {
    *
    * @param sources with absolute paths
    */
-  public record Setup(Path root, BuildDescription.Origin origin, BuildRequest request, List<Path> sources) {
+  public record Setup(
+      Path root, BuildDescription.Origin origin, BuildRequest request, List<Path> sources) {
     private Path folder() {
       return BuildChoices.folder(root, sources);
     }
@@ -56,7 +59,10 @@ public final class TrialBuild implements AutoCloseable {
 
     /** The ways to do so, the best one first. */
     public List<BuildBlock> blocksFor(TestProgram test) {
-      return (usesCmake() ? new CMakeBlocks(root, folder(), test).all() : new MesonBlocks(root, folder(), test).all()).stream().distinct().toList();
+      return (usesCmake()
+              ? new CMakeBlocks(root, folder(), test).all()
+              : new MesonBlocks(root, folder(), test).all())
+          .stream().distinct().toList();
     }
   }
 
@@ -68,13 +74,18 @@ public final class TrialBuild implements AutoCloseable {
   public record Outcome(boolean passed, String output, String error) {}
 
   /** The build has the user's rights only if the user has named it. */
-  public TrialBuild(Setup setup, OutputFolder out, UserInterface user, Budget whole) throws IOException {
+  public TrialBuild(Setup setup, OutputFolder out, UserInterface user, Budget whole)
+      throws IOException {
     this.setup = setup;
-    BuildWorkspace first = new BuildWorkspace(setup.root, out, !setup.request.namesBuild(), user, whole);
+    BuildWorkspace first =
+        new BuildWorkspace(setup.root, out, !setup.request.namesBuild(), user, whole);
     if (!first.prepare()) {
       first.close();
       if (!setup.request.allowUncontained()) {
-        throw DiagnosticException.user("install-failed", "this system cannot run the build in a sandbox", "name the build with --build");
+        throw DiagnosticException.user(
+            "install-failed",
+            "this system cannot run the build in a sandbox",
+            "name the build with --build");
       }
       first = new BuildWorkspace(setup.root, out, false, user, whole);
       first.prepare();
@@ -84,14 +95,16 @@ public final class TrialBuild implements AutoCloseable {
   }
 
   /** Tries a block with some new files, whose texts have one byte in each char. */
-  public Outcome run(TestProgram test, BuildBlock block, Map<Path, String> files) throws IOException {
+  public Outcome run(TestProgram test, BuildBlock block, Map<Path, String> files)
+      throws IOException {
     if (workspace.sources().equals(setup.root)) {
       workspace.copyProject();
     }
     for (Path each : changed) {
       write(each, ProjectFiles.text(setup.root.resolve(each), StandardCharsets.ISO_8859_1));
     }
-    Path build = workspace.folder().resolve("build" + Integer.toHexString(block.arguments().hashCode()));
+    Path build =
+        workspace.folder().resolve("build" + Integer.toHexString(block.arguments().hashCode()));
     if (!configures.containsKey(block.arguments())) {
       configures.put(block.arguments(), configure(build, block.arguments()));
     }
@@ -103,7 +116,11 @@ public final class TrialBuild implements AutoCloseable {
       write(each.getKey(), each.getValue());
     }
     changed.add(block.file());
-    write(block.file(), BuildBlock.appended(ProjectFiles.text(setup.root.resolve(block.file()), StandardCharsets.ISO_8859_1), asBytes(block.tried())));
+    write(
+        block.file(),
+        BuildBlock.appended(
+            ProjectFiles.text(setup.root.resolve(block.file()), StandardCharsets.ISO_8859_1),
+            asBytes(block.tried())));
     int start = workspace.log().length();
     boolean passed = true;
     for (List<String> command : commands(test, build.toString())) {
@@ -130,8 +147,13 @@ public final class TrialBuild implements AutoCloseable {
   private boolean configure(Path build, List<String> arguments) throws IOException {
     Path folder = setup.folder();
     String preset =
-        setup.request.preset().isEmpty() ? BuildChoices.usualPreset(CMakeBuild.presets(setup.root.resolve(folder))) : setup.request.preset();
-    ConfiguredBuild system = setup.usesCmake() ? new CMakeBuild(folder, preset, setup.request.cmakeArguments()) : new MesonBuild(folder);
+        setup.request.preset().isEmpty()
+            ? BuildChoices.usualPreset(CMakeBuild.presets(setup.root.resolve(folder)))
+            : setup.request.preset();
+    ConfiguredBuild system =
+        setup.usesCmake()
+            ? new CMakeBuild(folder, preset, setup.request.cmakeArguments())
+            : new MesonBuild(folder);
     List<String> command = new ArrayList<>(system.configuring(workspace, build));
     system.withoutOptionalParts(setup.root.resolve(folder)).stream()
         .filter(it -> !it.toLowerCase(Locale.ROOT).contains("test"))
@@ -148,8 +170,21 @@ public final class TrialBuild implements AutoCloseable {
         ? List.of(
             List.of("cmake", build),
             List.of("cmake", "--build", build, ConfiguredBuild.jobs(), "--target", test.name()),
-            List.of("cmake", "-E", "chdir", build, "ctest", "--no-tests=error", "--output-on-failure", "--timeout", "60", "-R", "^" + test.name() + "$"))
-        : List.of(List.of("ninja", "-C", build, "build.ninja"), List.of("meson", "test", "-C", build, "--verbose", test.name()));
+            List.of(
+                "cmake",
+                "-E",
+                "chdir",
+                build,
+                "ctest",
+                "--no-tests=error",
+                "--output-on-failure",
+                "--timeout",
+                "60",
+                "-R",
+                "^" + test.name() + "$"))
+        : List.of(
+            List.of("ninja", "-C", build, "build.ninja"),
+            List.of("meson", "test", "-C", build, "--verbose", test.name()));
   }
 
   @Override

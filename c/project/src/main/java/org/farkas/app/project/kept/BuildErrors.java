@@ -43,7 +43,7 @@ public final class BuildErrors {
                 it ->
                     !symbol.group().startsWith("undefined")
                         ? it.name().equals(symbol.group(1))
-                        : suite.testOf(it).isPresent()
+                        : (suite.testOf(it).isPresent() || it.isSharedByRows())
                             && suite
                                 .tableOf(it)
                                 .orElse(it)

@@ -1,14 +1,11 @@
 package org.farkas.app.project.library;
 
-import java.util.LinkedHashMap;
-import org.farkas.emit.request.OtherFile;
-import org.farkas.library.text.InstalledText;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +24,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.text.Include;
 import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.emit.request.OtherFile;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.library.api.FakeFunction;
@@ -39,6 +37,7 @@ import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.engine.SystemStubs;
+import org.farkas.library.text.InstalledText;
 import org.farkas.library.text.LibraryCalls;
 import org.farkas.library.text.RowSheet;
 import org.farkas.library.text.SupportText;
@@ -362,9 +361,16 @@ final class CLibrary extends OpenLibrary {
   List<String> unchangedObjects() {
     List<SuiteBuild.Part> parts =
         files.stream()
-            .map(it -> new SuiteBuild.Part(pathOf(it.source()), Stream.concat(suiteFlags(it).stream(), Stream.of(OtherFile.RENAMES_MAIN)).toList()))
+            .map(
+                it ->
+                    new SuiteBuild.Part(
+                        pathOf(it.source()),
+                        Stream.concat(suiteFlags(it).stream(), Stream.of(OtherFile.RENAMES_MAIN))
+                            .toList()))
             .toList();
-    List<SuiteBuild.Part> all = Stream.concat(Stream.of(new SuiteBuild.Part("tests.c", List.of())), parts.stream()).toList();
+    List<SuiteBuild.Part> all =
+        Stream.concat(Stream.of(new SuiteBuild.Part("tests.c", List.of())), parts.stream())
+            .toList();
     try (PlainObjects objects =
         compile(
             new SuiteBuild("tests", false, List.of(), all, List.of()),
@@ -377,9 +383,17 @@ final class CLibrary extends OpenLibrary {
   /** A program without calls has the stubs. */
   @Override
   List<String> meter() throws IOException {
-    List<String> flags = Stream.concat(flagsOfCalls().stream(), Stream.of("-Dmain=farkas_unused_main")).toList();
-    Path stubs = LibraryObject.plain(LibraryTrial.CHECKED_HEAP + printCalls(new LinkedHashMap<>()), flags, context.newFolder());
-    return Stream.concat(Stream.of(stubs.toString(), "-Wl,--allow-multiple-definition"), program.meter(_ -> true).stream()).toList();
+    List<String> flags =
+        Stream.concat(flagsOfCalls().stream(), Stream.of("-Dmain=farkas_unused_main")).toList();
+    Path stubs =
+        LibraryObject.plain(
+            LibraryTrial.CHECKED_HEAP + printCalls(new LinkedHashMap<>()),
+            flags,
+            context.newFolder());
+    return Stream.concat(
+            Stream.of(stubs.toString(), "-Wl,--allow-multiple-definition"),
+            program.meter(_ -> true).stream())
+        .toList();
   }
 
   @Override

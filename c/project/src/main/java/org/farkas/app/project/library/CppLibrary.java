@@ -1,8 +1,5 @@
 package org.farkas.app.project.library;
 
-import java.util.function.UnaryOperator;
-import org.farkas.library.text.InstalledText;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
@@ -44,6 +42,7 @@ import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.engine.ThunkObject;
 import org.farkas.library.text.CppSupport;
+import org.farkas.library.text.InstalledText;
 import org.farkas.library.text.LibraryCalls;
 import org.farkas.library.text.LinkedCppSuite;
 import org.farkas.library.text.RowSheet;
@@ -248,7 +247,9 @@ final class CppLibrary extends OpenLibrary {
   InstalledText installedText(UnaryOperator<Path> spelling) {
     return CppSupport.installed(
         api().cpp().orElseThrow(),
-        Stream.concat(Stream.of(Path.of(InstalledText.headerName(true))), headers().stream().map(spelling))
+        Stream.concat(
+                Stream.of(Path.of(InstalledText.headerName(true))),
+                headers().stream().map(spelling))
             .map("#include \"%s\"\n"::formatted)
             .collect(Collectors.joining()));
   }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.NullMarked;
 final class FunctionChecksums {
   private static final String LABEL = "Checksums of the functions that have had their rows:";
   private static final Pattern COMMENT =
-      Pattern.compile("(?s)\\n*/\\*[\\s*]*" + LABEL.replace(" ", "[\\s*]+") + "(.*?)\\*/[ \\t]*\\n?");
+      Pattern.compile(
+          "(?s)\\n*/\\*[\\s*]*" + LABEL.replace(" ", "[\\s*]+") + "(.*?)\\*/[ \\t]*\\n?");
 
   /** A changed function keeps its hash once in about 260,000 times for each function. */
   private static final int DIGITS = 3;
@@ -38,16 +39,27 @@ final class FunctionChecksums {
 
   FunctionChecksums(OpenLibrary library) {
     Map<String, List<MeasuredSource.Definition>> byFile =
-        library.marks().flatMap(it -> it.model().functions().stream()).collect(Collectors.groupingBy(it -> it.where().file()));
+        library
+            .marks()
+            .flatMap(it -> it.model().functions().stream())
+            .collect(Collectors.groupingBy(it -> it.where().file()));
     byFile.forEach(
         (file, functions) -> {
-          String text = ProjectFiles.text(library.context.root().resolve(file), StandardCharsets.ISO_8859_1);
+          String text =
+              ProjectFiles.text(library.context.root().resolve(file), StandardCharsets.ISO_8859_1);
           Tokens tokens = new Tokens(text);
           int[] starts = IntStream.range(0, tokens.size()).map(tokens::start).toArray();
-          int[] lines = IntStream.rangeClosed(0, text.length()).filter(i -> i == 0 || text.charAt(i - 1) == '\n').toArray();
+          int[] lines =
+              IntStream.rangeClosed(0, text.length())
+                  .filter(i -> i == 0 || text.charAt(i - 1) == '\n')
+                  .toArray();
           for (MeasuredSource.Definition each : functions) {
-            int found = Arrays.binarySearch(starts, lines[Math.clamp(each.where().line() - 1L, 0, lines.length - 1)]);
-            hashes.computeIfAbsent(each.qualifiedName(), _ -> new TreeSet<>()).add(hash(tokens, found < 0 ? -found - 1 : found));
+            int found =
+                Arrays.binarySearch(
+                    starts, lines[Math.clamp(each.where().line() - 1L, 0, lines.length - 1)]);
+            hashes
+                .computeIfAbsent(each.qualifiedName(), _ -> new TreeSet<>())
+                .add(hash(tokens, found < 0 ? -found - 1 : found));
           }
         });
   }
@@ -60,7 +72,9 @@ final class FunctionChecksums {
     } while (tokens.is(end + 1, ",", "{"));
     ContentHash hash = new ContentHash();
     IntStream.range(start, Math.min(end, tokens.size())).mapToObj(tokens::text).forEach(hash::add);
-    return Base64.getUrlEncoder().encodeToString(HexFormat.of().parseHex(hash.toString(), 0, 2 * DIGITS)).substring(0, DIGITS);
+    return Base64.getUrlEncoder()
+        .encodeToString(HexFormat.of().parseHex(hash.toString(), 0, 2 * DIGITS))
+        .substring(0, DIGITS);
   }
 
   int size() {
@@ -74,8 +88,15 @@ final class FunctionChecksums {
       return Set.of();
     }
     Set<String> known =
-        Pattern.compile("[\\w-]{" + DIGITS + "}").matcher(comment.group(1)).results().map(MatchResult::group).collect(Collectors.toSet());
-    return hashes.entrySet().stream().filter(it -> !known.containsAll(it.getValue())).map(Map.Entry::getKey).collect(Collectors.toSet());
+        Pattern.compile("[\\w-]{" + DIGITS + "}")
+            .matcher(comment.group(1))
+            .results()
+            .map(MatchResult::group)
+            .collect(Collectors.toSet());
+    return hashes.entrySet().stream()
+        .filter(it -> !known.containsAll(it.getValue()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   static String withoutList(String file) {
@@ -84,8 +105,16 @@ final class FunctionChecksums {
 
   /** A file with the present list at its end. */
   String listedIn(String file) {
-    String all = hashes.values().stream().flatMap(Set::stream).distinct().sorted().collect(Collectors.joining());
+    String all =
+        hashes.values().stream()
+            .flatMap(Set::stream)
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining());
     return "%s\n\n/*\n * %s\n%s */\n"
-        .formatted(withoutList(file).stripTrailing(), LABEL, all.replaceAll("(.{1," + LINE_DIGITS + "})", " * $1\n"));
+        .formatted(
+            withoutList(file).stripTrailing(),
+            LABEL,
+            all.replaceAll("(.{1," + LINE_DIGITS + "})", " * $1\n"));
   }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record InstallPlace(Path root, String stem, Path file, boolean isCpp, List<Path> includeFolders) {
-  private static final Pattern NAME = Pattern.compile("test_\\w+_rows\\.c(pp)?|farkas_rows\\.h(pp)?");
+  private static final Pattern NAME =
+      Pattern.compile("test_\\w+_rows\\.c(pp)?|farkas_rows\\.h(pp)?");
   private static final Pattern TESTS = Pattern.compile("(?i)(unit[-_]?)?tests?");
 
   /** Whether Farkas may have installed a file. */
@@ -36,10 +37,19 @@ record InstallPlace(Path root, String stem, Path file, boolean isCpp, List<Path>
     Path root = library.context.root();
     Path folder =
         ProjectFiles.subfolders(root).stream()
-            .filter(it -> TESTS.matcher(String.valueOf(it.getFileName())).matches() && !Files.isSymbolicLink(it))
+            .filter(
+                it ->
+                    TESTS.matcher(String.valueOf(it.getFileName())).matches()
+                        && !Files.isSymbolicLink(it))
             .map(root::relativize)
             .sorted()
-            .max(Comparator.comparingLong(it -> texts.files().filter(file -> file.startsWith(it) && FileKind.SOURCE.has(file)).count()))
+            .max(
+                Comparator.comparingLong(
+                    it ->
+                        texts
+                            .files()
+                            .filter(file -> file.startsWith(it) && FileKind.SOURCE.has(file))
+                            .count()))
             .orElse(Path.of("tests"));
     return new InstallPlace(
         root,
@@ -75,7 +85,9 @@ record InstallPlace(Path root, String stem, Path file, boolean isCpp, List<Path>
   Path spelling(Path header) {
     return includeFolders.stream()
         .filter(header::startsWith)
-        .max(Comparator.<Path, Boolean>comparing(it -> it.endsWith("include")).thenComparingInt(Path::getNameCount))
+        .max(
+            Comparator.<Path, Boolean>comparing(it -> it.endsWith("include"))
+                .thenComparingInt(Path::getNameCount))
         .orElse(folder())
         .relativize(header);
   }

@@ -1,13 +1,12 @@
 package org.farkas.app.project.library;
 
 import java.util.HashSet;
-import java.util.stream.Stream;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.committed.text.Piece;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.library.text.InstalledText;
@@ -19,8 +18,12 @@ import org.jspecify.annotations.NullMarked;
 record InstalledFile(InstalledText form, String name, String text) {
   /** A file without rows, after its start. */
   static InstalledFile empty(InstalledText form, String name, String start) {
-    String reset = "static void %s(%s) { }\n".formatted(InstalledText.RESET, form.isCpp() ? "" : "void");
-    return new InstalledFile(form, name, start + reset + (form.isCpp() ? "" : "\nint main(void)\n{\n    return rows_done();\n}\n"));
+    String reset =
+        "static void %s(%s) { }\n".formatted(InstalledText.RESET, form.isCpp() ? "" : "void");
+    return new InstalledFile(
+        form,
+        name,
+        start + reset + (form.isCpp() ? "" : "\nint main(void)\n{\n    return rows_done();\n}\n"));
   }
 
   SuiteText suite() {
@@ -33,7 +36,10 @@ record InstalledFile(InstalledText form, String name, String text) {
 
   /** Its length for a reader: a long line counts for each hundred characters. */
   static int lines(String text) {
-    return text.lines().filter(it -> !it.isBlank()).mapToInt(it -> Math.ceilDiv(it.length(), 100)).sum();
+    return text.lines()
+        .filter(it -> !it.isBlank())
+        .mapToInt(it -> Math.ceilDiv(it.length(), 100))
+        .sum();
   }
 
   /** Those that the rows need, in their order. In C++, each helper is used as a whole. */
@@ -45,7 +51,10 @@ record InstalledFile(InstalledText form, String name, String text) {
     for (int count = -1; count < used.size(); ) {
       count = used.size();
       all.stream()
-          .filter(it -> (form.isCpp() || words.contains(it.name()) || it.tokens().is(1, "include")) && used.add(it))
+          .filter(
+              it ->
+                  (form.isCpp() || words.contains(it.name()) || it.tokens().is(1, "include"))
+                      && used.add(it))
           .forEach(it -> it.tokens().texts().forEach(words::add));
     }
     return all.stream().filter(used::contains);
@@ -55,15 +64,23 @@ record InstalledFile(InstalledText form, String name, String text) {
   InstalledFile adding(RowSheet sheet) {
     SuiteText suite = suite();
     Set<String> stamps = suite.support().map(Piece::stamp).collect(Collectors.toSet());
-    Set<String> names = suite.support().map(Piece::name).filter(it -> !it.isEmpty()).collect(Collectors.toSet());
+    Set<String> names =
+        suite.support().map(Piece::name).filter(it -> !it.isEmpty()).collect(Collectors.toSet());
     String helpers =
-        helpers(sheet).filter(it -> !names.contains(it.name()) && !stamps.contains(it.stamp())).map(Piece::text).collect(Collectors.joining());
+        helpers(sheet)
+            .filter(it -> !names.contains(it.name()) && !stamps.contains(it.stamp()))
+            .map(Piece::text)
+            .collect(Collectors.joining());
     String pieces =
-        sheet.usedPieces().stream().filter(it -> !names.contains(it.name())).map(it -> "\n" + it.text()).collect(Collectors.joining());
+        sheet.usedPieces().stream()
+            .filter(it -> !names.contains(it.name()))
+            .map(it -> "\n" + it.text())
+            .collect(Collectors.joining());
 
     Map<String, RowSheet.Table> tables = new LinkedHashMap<>();
     sheet.tables().forEach(it -> tables.put(form.nameOf(it), it));
-    List<RowSheet.Table> fresh = sheet.tables().stream().filter(it -> !suite.tests().contains(form.nameOf(it))).toList();
+    List<RowSheet.Table> fresh =
+        sheet.tables().stream().filter(it -> !suite.tests().contains(form.nameOf(it))).toList();
     String tests = fresh.stream().map(it -> "\n" + form.test(it)).collect(Collectors.joining());
 
     StringBuilder out = new StringBuilder();
@@ -78,9 +95,15 @@ record InstalledFile(InstalledText form, String name, String text) {
       if (isMain) {
         out.append(tests).append(withRuns(piece, fresh));
       } else if (piece.name().equals(InstalledText.RESET)) {
-        out.append(helpers.isEmpty() ? "" : "\n" + helpers.strip() + "\n").append(withResets(piece, text + helpers));
+        out.append(helpers.isEmpty() ? "" : "\n" + helpers.strip() + "\n")
+            .append(withResets(piece, text + helpers));
       } else {
-        out.append(suite.testOf(piece).map(tables::get).map(it -> withRows(piece, it)).orElse(piece.text()));
+        out.append(
+            suite
+                .testOf(piece)
+                .map(tables::get)
+                .map(it -> withRows(piece, it))
+                .orElse(piece.text()));
       }
     }
     return with(out + waiting + (form.isCpp() ? tests : ""));
@@ -101,7 +124,10 @@ record InstalledFile(InstalledText form, String name, String text) {
   }
 
   private static String withRuns(Piece main, List<RowSheet.Table> tests) {
-    return inserted(main, lastOf(main, "return"), RowSheet.indented(tests.stream().map(it -> "RUN_ROWS(%s);".formatted(it.name())).toList()));
+    return inserted(
+        main,
+        lastOf(main, "return"),
+        RowSheet.indented(tests.stream().map(it -> "RUN_ROWS(%s);".formatted(it.name())).toList()));
   }
 
   private String withResets(Piece reset, String code) {
@@ -109,6 +135,9 @@ record InstalledFile(InstalledText form, String name, String text) {
     return inserted(
         reset,
         lastOf(reset, "}"),
-        form.resetsFor(code).stream().filter(it -> !present.contains(it.replace(" ", ""))).map(it -> it + " ").collect(Collectors.joining()));
+        form.resetsFor(code).stream()
+            .filter(it -> !present.contains(it.replace(" ", "")))
+            .map(it -> it + " ")
+            .collect(Collectors.joining()));
   }
 }

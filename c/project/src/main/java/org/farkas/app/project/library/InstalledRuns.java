@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.base.ProjectFiles;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +18,7 @@ import org.farkas.app.committed.text.SuiteText;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.syntax.CharacterText;
 import org.farkas.frontend.clang.driver.BuildToolchain;
@@ -76,7 +75,13 @@ final class InstalledRuns {
    * @param crashed the row that has ended the plain program, or -1
    * @param alone the results under sanitizers
    */
-  record Result(boolean isBuilt, String messages, int crashed, Map<Integer, String> results, Map<Integer, String> alone, Map<Integer, BitSet> slots) {
+  record Result(
+      boolean isBuilt,
+      String messages,
+      int crashed,
+      Map<Integer, String> results,
+      Map<Integer, String> alone,
+      Map<Integer, BitSet> slots) {
     BitSet covered() {
       BitSet all = new BitSet();
       slots.forEach((row, own) -> all.or(alone.containsKey(row) ? own : new BitSet()));
@@ -101,43 +106,81 @@ final class InstalledRuns {
       builds =
           context.map(
               List.of(false, true),
-              instrumented -> run(file, header, instrumented, instrumented ? alone : results, instrumented ? slots : new HashMap<>()));
+              instrumented ->
+                  run(
+                      file,
+                      header,
+                      instrumented,
+                      instrumented ? alone : results,
+                      instrumented ? slots : new HashMap<>()));
     }
-    return new Result(builds.getFirst().succeeded(), builds.getFirst().output(), results.containsKey(started) ? -1 : started, results, alone, slots);
+    return new Result(
+        builds.getFirst().succeeded(),
+        builds.getFirst().output(),
+        results.containsKey(started) ? -1 : started,
+        results,
+        alone,
+        slots);
   }
 
   /** A test without rows is the user's, and may need its framework. Lines keep their numbers. */
   private static String recording(InstalledFile file) {
     SuiteText suite = file.suite();
     String text =
-        suite.pieces()
-            .map(it -> file.form().isCpp() && suite.testOf(it).isPresent() && new RowLines(it.text()).size() == 0 ? it.text().replaceAll("[^\\n]", "") : it.text())
+        suite
+            .pieces()
+            .map(
+                it ->
+                    file.form().isCpp()
+                            && suite.testOf(it).isPresent()
+                            && new RowLines(it.text()).size() == 0
+                        ? it.text().replaceAll("[^\\n]", "")
+                        : it.text())
             .collect(Collectors.joining());
     return new RowLines(text).recording(0).replaceFirst("^\u00ef\u00bb\u00bf", "");
   }
 
-  private ToolRun run(InstalledFile file, String header, boolean instrumented, Map<Integer, String> results, Map<Integer, BitSet> slots)
+  private ToolRun run(
+      InstalledFile file,
+      String header,
+      boolean instrumented,
+      Map<Integer, String> results,
+      Map<Integer, BitSet> slots)
       throws IOException {
     Path work = context.newFolder();
     boolean isCpp = file.form().isCpp();
-    Files.writeString(work.resolve(InstalledText.headerName(isCpp)), header, StandardCharsets.ISO_8859_1);
+    Files.writeString(
+        work.resolve(InstalledText.headerName(isCpp)), header, StandardCharsets.ISO_8859_1);
     String start =
         (instrumented && !isCpp ? LibraryTrial.CHECKED_HEAP : "")
-            + (library.hasFolder() ? "const char farkas_project[] = %s;\n".formatted(CharacterText.string(context.root() + "/")) : "")
+            + (library.hasFolder()
+                ? "const char farkas_project[] = %s;\n"
+                    .formatted(CharacterText.string(context.root() + "/"))
+                : "")
             + RowLines.RECORDING
             + (instrumented ? ALONE : IN_ORDER);
-    Path prefix = Files.writeString(work.resolve("prefix.h"), "#pragma GCC system_header\n" + start + file.form().runner());
-    Path source = Files.writeString(work.resolve(file.name()), recording(file), StandardCharsets.ISO_8859_1);
+    Path prefix =
+        Files.writeString(
+            work.resolve("prefix.h"), "#pragma GCC system_header\n" + start + file.form().runner());
+    Path source =
+        Files.writeString(work.resolve(file.name()), recording(file), StandardCharsets.ISO_8859_1);
 
     List<String> flags = new ArrayList<>(library.flagsOfCalls());
-    flags.addAll(List.of("-iquote", existingFolder(work).toString(), "-include", prefix.toString()));
+    flags.addAll(
+        List.of("-iquote", existingFolder(work).toString(), "-include", prefix.toString()));
     Path object = work.resolve("rows.o");
     Path program;
     ToolRun built = new ToolRun(0, "");
     try {
       if (instrumented) {
         meter = meter == null ? library.meter() : meter;
-        program = library.program().link(LibraryObject.compile(source, flags, object).object(), meter, library.toolchain);
+        program =
+            library
+                .program()
+                .link(
+                    LibraryObject.compile(source, flags, object).object(),
+                    meter,
+                    library.toolchain);
       } else {
         built = compile(source, flags, object);
         if (!built.succeeded()) {
@@ -146,13 +189,20 @@ final class InstalledRuns {
         objects = objects == null ? library.unchangedObjects() : objects;
         program = library.program().link(object, objects, library.toolchain);
       }
-      for (String line : ToolRun.runToEnd(program, work, work.resolve("log"), TIMEOUT_MILLIS).output().lines().toList()) {
+      for (String line :
+          ToolRun.runToEnd(program, work, work.resolve("log"), TIMEOUT_MILLIS)
+              .output()
+              .lines()
+              .toList()) {
         Matcher row = START.matcher(line);
         if (row.matches() && !instrumented) {
           started = Integer.parseInt(row.group(1));
         } else if (!RowLines.take(line, results) && SLOTS.matcher(line).matches()) {
-          int[] numbers = Stream.of(line.split(" ", -1)).skip(1).mapToInt(Integer::parseInt).toArray();
-          IntStream.of(numbers).skip(1).forEach(slots.computeIfAbsent(numbers[0] - 1, _ -> new BitSet())::set);
+          int[] numbers =
+              Stream.of(line.split(" ", -1)).skip(1).mapToInt(Integer::parseInt).toArray();
+          IntStream.of(numbers)
+              .skip(1)
+              .forEach(slots.computeIfAbsent(numbers[0] - 1, _ -> new BitSet())::set);
         }
       }
       return built;
@@ -176,11 +226,23 @@ final class InstalledRuns {
 
   private ToolRun compile(Path source, List<String> flags, Path object) {
     BuildToolchain toolchain = library.toolchain;
-    List<String> command = new ArrayList<>(toolchain.command(toolchain.gcc().orElseGet(toolchain::clang).toString(), List.of()));
+    List<String> command =
+        new ArrayList<>(
+            toolchain.command(toolchain.gcc().orElseGet(toolchain::clang).toString(), List.of()));
     command.addAll(flags);
-    command.addAll(List.of("-O0", "-Wall", "-Wextra", "-fno-pie", "-c", source.toString(), "-o", object.toString()));
+    command.addAll(
+        List.of(
+            "-O0",
+            "-Wall",
+            "-Wextra",
+            "-fno-pie",
+            "-c",
+            source.toString(),
+            "-o",
+            object.toString()));
     try (var _ = Activity.COMPILERS.start()) {
-      return ToolRun.run(command, source.resolveSibling("compiler.log"), NativeBuild.CPP_TIMEOUT_MILLIS);
+      return ToolRun.run(
+          command, source.resolveSibling("compiler.log"), NativeBuild.CPP_TIMEOUT_MILLIS);
     }
   }
 }

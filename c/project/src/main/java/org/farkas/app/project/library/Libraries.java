@@ -1,9 +1,7 @@
 package org.farkas.app.project.library;
 
-import java.util.HashMap;
-import org.farkas.model.Mutant;
-
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +26,7 @@ import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryProgram;
+import org.farkas.model.Mutant;
 import org.farkas.report.LibraryFunnel;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
@@ -73,7 +72,8 @@ public final class Libraries {
   public record Result(
       List<LibraryReport> reports,
       LibraryCredit credit,
-      MeasuredFiles models, Map<Mutant, String> suitesOfSurvivors,
+      MeasuredFiles models,
+      Map<Mutant, String> suitesOfSurvivors,
       List<String> warnings) {
     /** The reports with what the direct tests have killed since. */
     public List<LibraryReport> finalReports() {
@@ -81,7 +81,9 @@ public final class Libraries {
           credit.kills().killedDirectly().stream()
               .flatMap(it -> Stream.ofNullable(suitesOfSurvivors.get(it)))
               .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
-      return reports.stream().map(it -> it.withDirectKills(counts.getOrDefault(it.suite(), 0L).intValue())).toList();
+      return reports.stream()
+          .map(it -> it.withDirectKills(counts.getOrDefault(it.suite(), 0L).intValue()))
+          .toList();
     }
   }
 
@@ -97,7 +99,8 @@ public final class Libraries {
         new Result(
             new ArrayList<>(),
             LibraryCredit.empty(context.root()),
-            new MeasuredFiles(), new HashMap<>(),
+            new MeasuredFiles(),
+            new HashMap<>(),
             new ArrayList<>());
     unjudged.forEach(it -> taken.add(it.unit()));
   }
@@ -155,7 +158,10 @@ public final class Libraries {
             0,
             List.of(ModuleReport.Change.notCompared(stored.unit(), stored.file(), reason)),
             "",
-            LibraryFunnel.NONE, 0, LibraryReport.Mutants.NONE, LibraryReport.Installed.NONE));
+            LibraryFunnel.NONE,
+            0,
+            LibraryReport.Mutants.NONE,
+            LibraryReport.Installed.NONE));
   }
 
   /** Takes the files that the record of a suite names, and returns their paths. */
@@ -185,7 +191,8 @@ public final class Libraries {
     List<ModuleSource> ofC = context.candidates(Language.C);
     List<ModuleSource> ofCpp = context.candidates(Language.CPP);
     List<ModuleSource> candidates = Stream.concat(ofC.stream(), ofCpp.stream()).toList();
-    double share = ofCpp.size() > ofC.size() ? CPP_SHARE : wishes.installs() ? INSTALLING_SHARE : SHARE;
+    double share =
+        ofCpp.size() > ofC.size() ? CPP_SHARE : wishes.installs() ? INSTALLING_SHARE : SHARE;
     long millis =
         options.totalMillis().isPresent()
             ? (long) (share * options.totalMillis().getAsLong())
@@ -370,10 +377,19 @@ public final class Libraries {
                                     new LibrarySeeds(it, texts),
                                     () -> searchMillis(it, millis, share),
                                     result.credit,
- wishes.installs() && !files.isProgram && !(it instanceof CLibrary ofC && ofC.isOnlyProgram)),
- library));
+                                    wishes.installs()
+                                        && !files.isProgram
+                                        && !(it instanceof CLibrary ofC && ofC.isOnlyProgram)),
+                        library));
                 result.models.add(library);
- result.credit.kills().survivors().forEach(it -> result.suitesOfSurvivors.putIfAbsent(it, result.reports.getLast().suite()));
+                result
+                    .credit
+                    .kills()
+                    .survivors()
+                    .forEach(
+                        it ->
+                            result.suitesOfSurvivors.putIfAbsent(
+                                it, result.reports.getLast().suite()));
               } else if (context.sources().isTree()) {
                 throw LibraryProgram.failure("it has no public function that a test can call");
               }

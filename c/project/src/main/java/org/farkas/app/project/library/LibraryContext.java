@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.app.project.buildsystem.TrialBuild;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.app.project.buildsystem.TrialBuild;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.ModuleSource;
@@ -59,7 +58,8 @@ public record LibraryContext(
       Set<String> taken,
       boolean isTree,
       Function<ModuleSource, ClangEngine> engines,
-      SharedReadings readings, TrialBuild.Setup build) {}
+      SharedReadings readings,
+      TrialBuild.Setup build) {}
 
   @Override
   public void close() {

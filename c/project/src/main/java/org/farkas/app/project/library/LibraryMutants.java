@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import java.util.Set;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -174,7 +173,8 @@ final class LibraryMutants {
     return new LibraryKills(
         killed.stream().mapToObj(keys::get).toList(),
         survivors.stream().mapToObj(keys::get).toList(),
-        weaklyTested(), Set.of());
+        weaklyTested(),
+        Set.of());
   }
 
   /** The functions with the greatest shares of survivors, as many as direct tests have time for. */

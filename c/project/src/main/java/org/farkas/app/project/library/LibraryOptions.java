@@ -10,8 +10,10 @@ import org.jspecify.annotations.NullMarked;
 
 /** What the user asks of the library search. */
 @NullMarked
-public record LibraryOptions(Mode mode, List<Fixture> fixtures, List<FaultSite> tolerated, boolean installs) {
-  public static final LibraryOptions OFF = new LibraryOptions(Mode.OFF, List.of(), List.of(), false);
+public record LibraryOptions(
+    Mode mode, List<Fixture> fixtures, List<FaultSite> tolerated, boolean installs) {
+  public static final LibraryOptions OFF =
+      new LibraryOptions(Mode.OFF, List.of(), List.of(), false);
 
   /** Whether the run has library suites. */
   public enum Mode {

@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import java.util.stream.Stream;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,6 +17,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.SuiteRecord;
@@ -122,13 +121,15 @@ final class LibraryRun {
   }
 
   /** Credits the passing tests of the suite as it stands afterwards. */
-  LibraryReport run(LibrarySeeds seeds, LongSupplier searchMillis, LibraryCredit credit, boolean installs)
+  LibraryReport run(
+      LibrarySeeds seeds, LongSupplier searchMillis, LibraryCredit credit, boolean installs)
       throws IOException {
     RowOffers offers =
         new RowOffers(
             seeds,
             searchMillis,
-            () -> Stream.concat(record.scenarios(), added.stream().map(it -> it.calls().scenario())),
+            () ->
+                Stream.concat(record.scenarios(), added.stream().map(it -> it.calls().scenario())),
             () -> new NewRows(library, trial, variation, suite.with(SuiteText.EMPTY), team));
     if (stored.isEmpty()) {
       onDelivery = offers::take;
@@ -197,7 +198,9 @@ final class LibraryRun {
                           .ifPresent(it -> recorder.accept(test, file.marks().read(it))));
             });
     LibraryReport.Installed installed = LibraryReport.Installed.NONE;
-    if (installs && !context.whole().cancelled() && !context.options().policy().ignoresInstalled()) {
+    if (installs
+        && !context.whole().cancelled()
+        && !context.options().policy().ignoresInstalled()) {
       context.user().status("library", "installing rows");
       RowInstaller installer = new RowInstaller(seeds, offers);
       installed = installer.run();
@@ -210,7 +213,15 @@ final class LibraryRun {
         changes,
         blockingType,
         funnel,
-        slots.keySet().stream().mapToInt(test -> Math.max(1, suite.text().piecesOf(test).stream().mapToInt(it -> RowLines.count(it.text())).sum())).sum(),
+        slots.keySet().stream()
+            .mapToInt(
+                test ->
+                    Math.max(
+                        1,
+                        suite.text().piecesOf(test).stream()
+                            .mapToInt(it -> RowLines.count(it.text()))
+                            .sum()))
+            .sum(),
         mutants,
         installed);
   }
@@ -240,7 +251,7 @@ final class LibraryRun {
 
   private void remove(Set<String> tests) {
     record.remove(tests, false);
-    suite = suite.with(suite.text().without(tests));
+    suite = suite.with(RowSupport.without(suite.text(), tests));
     slots.keySet().removeAll(tests);
   }
 
@@ -344,7 +355,10 @@ final class LibraryRun {
     if (!open.isEmpty() && (context.options().writesSuites() || judgesCopy)) {
       suite = new CommittedRows(trial, suite, open).rewritten(open, true);
       if (judgesCopy) {
-        suite.text().texts().forEach((name, text) -> context.files().replace(Draft.file(name, text)));
+        suite
+            .text()
+            .texts()
+            .forEach((name, text) -> context.files().replace(Draft.file(name, text)));
       }
     }
   }

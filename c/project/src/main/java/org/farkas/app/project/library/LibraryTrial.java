@@ -162,8 +162,8 @@ final class LibraryTrial {
       BuildErrors.in(text, outcome.output())
           .forEach(
               (piece, error) ->
-                  text.testOf(piece)
-                      .ifPresent(it -> result.notBuilt.put(it, "does not build: " + error)));
+                  RowSupport.testsOf(text, piece)
+                      .forEach(it -> result.notBuilt.put(it, "does not build: " + error)));
       for (TestOutcome each : outcome.tests()) {
         Optional<String> test = outcome.testOf(each, text);
         if (each.passed()) {
@@ -192,7 +192,8 @@ final class LibraryTrial {
         result.failed.put(names.getFirst(), "ends the program");
       }
       left =
-          left.without(
+          RowSupport.without(
+              left,
               Stream.of(result.failed, result.notBuilt, result.slots)
                   .flatMap(it -> it.keySet().stream())
                   .collect(Collectors.toSet()));

@@ -65,7 +65,9 @@ final class NewRows {
         source,
         rows,
         new RowPrinter.Target(
-            isInstalled, checksLeaks, it -> !isInstalled && words.contains(it),
+            isInstalled,
+            checksLeaks,
+            it -> !isInstalled && words.contains(it),
             it -> words.contains(it.name()) && !codes.containsAll(stampsOf(it))));
   }
 

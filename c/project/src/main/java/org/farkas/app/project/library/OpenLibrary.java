@@ -1,8 +1,5 @@
 package org.farkas.app.project.library;
 
-import java.util.function.UnaryOperator;
-import org.farkas.library.text.InstalledText;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
@@ -28,6 +26,7 @@ import org.farkas.library.engine.FaultSite;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
+import org.farkas.library.text.InstalledText;
 import org.farkas.library.text.LibraryCalls;
 import org.farkas.library.text.RowSheet;
 import org.farkas.library.text.Statements;

@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.source.language.FileKind;
-
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -23,6 +21,7 @@ import org.farkas.base.GitIgnore;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.existing.ExistingOptions;
 import org.farkas.library.engine.LibrarySearch;
+import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /**

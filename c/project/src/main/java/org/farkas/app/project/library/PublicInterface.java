@@ -209,7 +209,10 @@ record PublicInterface(
   String preamble(UnaryOperator<Path> spelling, String helpers) {
     return features(headers)
         + helpers
-        + headers.stream().map(spelling).map("#include \"%s\"\n"::formatted).collect(Collectors.joining())
+        + headers.stream()
+            .map(spelling)
+            .map("#include \"%s\"\n"::formatted)
+            .collect(Collectors.joining())
         + undefinitions()
         + prototypes;
   }

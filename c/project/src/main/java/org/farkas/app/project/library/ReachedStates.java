@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.app.project.existing.SandboxedCalls;
 import org.farkas.app.project.module.MeasuredModule;
@@ -99,6 +101,7 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
                 .frontier(file.own(covered))
                 .keySet()
                 .forEach(it -> left.set(file.firstSlot() + it)));
+    BitSet frontier = (BitSet) left.clone();
     SequencedMap<String, LibraryCalls> chosen = new LinkedHashMap<>();
     while (chosen.size() < MAX_TESTS) {
       Optional<Reaching> best =
@@ -111,6 +114,14 @@ record ReachedStates(CLibrary library, List<String> plainObjects) {
       left.andNot(best.get().slots);
       chosen.put("row" + chosen.size(), best.get().calls);
     }
+
+    // These programs show nothing, so they lack the getters that the views of their rows call.
+    Set<String> called =
+        chosen.values().stream().map(LibraryCalls::function).collect(Collectors.toSet());
+    tests.stream()
+        .filter(it -> it.slots.intersects(frontier) && called.add(it.calls.function()))
+        .limit(MAX_TESTS - chosen.size())
+        .forEach(it -> chosen.put("row" + chosen.size(), it.calls));
     return chosen;
   }
 

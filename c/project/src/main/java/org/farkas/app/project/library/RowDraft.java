@@ -28,8 +28,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RowDraft {
   private static final int MAX_ROUNDS = 6;
-  private static final Pattern WARNING = Pattern.compile("(?:warning|error): .*\\[-W(?:error[=,](?:-W)?)?([\\w+-]+)=?]");
-  private static final Pattern UNDEFINED = Pattern.compile("(?:undefined (?:reference to .|symbol: )|nothing defines )(?:[^(']*::)?(\\w+)");
+  private static final Pattern WARNING =
+      Pattern.compile("(?:warning|error): .*\\[-W(?:error[=,](?:-W)?)?([\\w+-]+)=?]");
+  private static final Pattern UNDEFINED =
+      Pattern.compile(
+          "(?:undefined (?:reference to .|symbol: )|nothing defines )(?:[^(']*::)?(\\w+)");
 
   private final Function<Set<String>, InstalledFile> base;
   private final SortedSet<String> warnings = new TreeSet<>();
@@ -80,14 +83,15 @@ final class RowDraft {
       boolean isQuieter = silence(file.name(), run.messages());
       if (!run.isBuilt()) {
         if (round >= MAX_ROUNDS || !(isQuieter || dropBlamed(file, run.messages()))) {
-          throw RowInstaller.failure("the rows do not build: " + firstError(run.messages(), file.name()));
+          throw RowInstaller.failure(
+              "the rows do not build: " + firstError(run.messages(), file.name()));
         }
         continue;
       }
 
       Map<Integer, RowSheet.Entry> entries = entriesIn(file.text());
       // The rows after a crash get another run.
- int end = run.crashed() < 0 || round >= MAX_ROUNDS ? Integer.MAX_VALUE : run.crashed();
+      int end = run.crashed() < 0 || round >= MAX_ROUNDS ? Integer.MAX_VALUE : run.crashed();
       Map<RowSheet.Entry, RowSheet.Entry> kept = new IdentityHashMap<>();
       entries.forEach(
           (row, entry) ->
@@ -95,7 +99,10 @@ final class RowDraft {
                   .filter(it -> row > end || it.equals(run.results().get(row)))
                   .ifPresentOrElse(
                       it -> kept.put(entry, entry.expecting(Optional.of(it))),
-                      () -> DebugLog.log("the row %s is not installed: it shows %s, and alone %s", entry.call(), run.results().get(row), run.alone().get(row))));
+                      () ->
+                          DebugLog.log(
+                              "the row %s is not installed: it shows %s, and alone %s",
+                              entry.call(), run.results().get(row), run.alone().get(row))));
       boolean isWhole = kept.size() == sheet.entries().count();
       sheet = sheet.map(it -> Optional.ofNullable(kept.get(it)));
       covered = run.covered();
@@ -126,13 +133,21 @@ final class RowDraft {
     Set<RowSheet.Entry> blamed = Collections.newSetFromMap(new IdentityHashMap<>());
     Set<String> names = new HashSet<>();
     UNDEFINED.matcher(output).results().forEach(it -> names.add(it.group(1)));
-    Pattern place = Pattern.compile(Pattern.quote(file.name()) + "[:(](\\d{1,8})[:)](?!.*(?:warning|undefined))");
-    for (long line : place.matcher(output).results().map(it -> Long.valueOf(it.group(1))).distinct().toList()) {
+    Pattern place =
+        Pattern.compile(
+            Pattern.quote(file.name()) + "[:(](\\d{1,8})[:)](?!.*(?:warning|undefined))");
+    for (long line :
+        place.matcher(output).results().map(it -> Long.valueOf(it.group(1))).distinct().toList()) {
       Optional<Piece> piece = suite.at(file.name(), line);
       if (piece.flatMap(suite::testOf).isPresent()) {
-        IntStream.range(0, rows.size()).filter(i -> rows.lineOf(i) <= line).max().stream().mapToObj(entries::get).forEach(blamed::add);
+        IntStream.range(0, rows.size()).filter(i -> rows.lineOf(i) <= line).max().stream()
+            .mapToObj(entries::get)
+            .forEach(blamed::add);
       } else {
-        piece.map(Piece::name).filter(it -> it.startsWith("show_") || it.startsWith("call_")).ifPresent(names::add);
+        piece
+            .map(Piece::name)
+            .filter(it -> it.startsWith("show_") || it.startsWith("call_"))
+            .ifPresent(names::add);
       }
     }
 
@@ -141,9 +156,17 @@ final class RowDraft {
         sheet.map(
             it ->
                 Optional.of(it)
-                    .filter(_ -> !blamed.contains(it) && Collections.disjoint(names, sheet.with(List.of(new RowSheet.Table("", List.of(it)))).words())));
+                    .filter(
+                        _ ->
+                            !blamed.contains(it)
+                                && Collections.disjoint(
+                                    names,
+                                    sheet
+                                        .with(List.of(new RowSheet.Table("", List.of(it))))
+                                        .words())));
     long after = left.entries().count();
-    DebugLog.log("a build of the installed rows blames %d of %d, and %s", before - after, before, names);
+    DebugLog.log(
+        "a build of the installed rows blames %d of %d, and %s", before - after, before, names);
     // If most of them fail, the cause lies in the build.
     if (after == before || 2 * after < before) {
       return false;
@@ -152,9 +175,13 @@ final class RowDraft {
     return true;
   }
 
-
   /** The first error of a build, without the scratch folder of a file. */
   static String firstError(String messages, String name) {
-    return messages.lines().filter(it -> it.contains("error")).findFirst().orElse(messages).replaceFirst("^\\S*/(?=" + Pattern.quote(name) + ")", "");
+    return messages
+        .lines()
+        .filter(it -> it.contains("error"))
+        .findFirst()
+        .orElse(messages)
+        .replaceFirst("^\\S*/(?=" + Pattern.quote(name) + ")", "");
   }
 }

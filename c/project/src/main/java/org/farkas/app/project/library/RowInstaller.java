@@ -95,7 +95,8 @@ final class RowInstaller {
     try {
       for (Path each : List.of(place.file(), place.header())) {
         Path file = place.root().resolve(each);
-        if (!ProjectFiles.real(file).startsWith(place.root()) || (Files.exists(file) && !read(each).contains("ROW"))) {
+        if (!ProjectFiles.real(file).startsWith(place.root())
+            || (Files.exists(file) && !read(each).contains("ROW"))) {
           throw failure(each + " is not a file of rows inside the project; move it away");
         }
       }
@@ -111,23 +112,36 @@ final class RowInstaller {
   }
 
   private LibraryReport.Installed failed(String cause) {
-    return new LibraryReport.Installed(place.file().toString(), 0, 0, 0, 0, "", "", context.layout().portable(cause));
+    return new LibraryReport.Installed(
+        place.file().toString(), 0, 0, 0, 0, "", "", context.layout().portable(cause));
   }
 
   private String read(Path file) {
-    return ProjectFiles.text(place.root().resolve(file), StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
+    return ProjectFiles.text(place.root().resolve(file), StandardCharsets.ISO_8859_1)
+        .replace("\r\n", "\n");
   }
 
   private String header(RowFramework framework) {
-    return Files.exists(place.root().resolve(place.header())) ? read(place.header()) : form.header(framework);
+    return Files.exists(place.root().resolve(place.header()))
+        ? read(place.header())
+        : form.header(framework);
   }
 
   /** The lines that a new file may have. */
   private int room() {
     long lines =
-        Stream.concat(library.own.stream().flatMap(it -> it.sources().stream()).map(it -> place.root().resolve(it.file())), library.headers().stream())
+        Stream.concat(
+                library.own.stream()
+                    .flatMap(it -> it.sources().stream())
+                    .map(it -> place.root().resolve(it.file())),
+                library.headers().stream())
             .distinct()
-            .mapToLong(it -> ProjectFiles.text(it, StandardCharsets.ISO_8859_1).lines().filter(line -> !line.isBlank()).count())
+            .mapToLong(
+                it ->
+                    ProjectFiles.text(it, StandardCharsets.ISO_8859_1)
+                        .lines()
+                        .filter(line -> !line.isBlank())
+                        .count())
             .sum();
     int fixed = InstalledFile.lines(form.header(RowFramework.NONE) + checksums.listedIn(""));
     return Math.clamp((long) (SHARE * lines) - fixed, LEAST_LINES, MOST_LINES);
@@ -135,9 +149,16 @@ final class RowInstaller {
 
   private LibraryReport.Installed install() throws IOException {
     Offer offer = source.rowsFor(seeds.slotsOf(_ -> true), _ -> true);
-    RowDraft draft = draft(it -> InstalledFile.empty(form, place.name(), form.start(place.stem(), it)), offer, offer.rows, room());
+    RowDraft draft =
+        draft(
+            it -> InstalledFile.empty(form, place.name(), form.start(place.stem(), it)),
+            offer,
+            offer.rows,
+            room());
     if (draft.sheet.tables().isEmpty()) {
-      throw failure("the search has found no row that is easy to read and needs no stub; samples or a larger --total-budget may help");
+      throw failure(
+          "the search has found no row that is easy to read and needs no stub; samples or a larger"
+              + " --total-budget may help");
     }
 
     long recorded = draft.sheet.entries().count();
@@ -148,12 +169,19 @@ final class RowInstaller {
                 framework -> {
                   SequencedMap<Path, String> files = new LinkedHashMap<>();
                   if (!Files.exists(place.root().resolve(place.header()))) {
-                    files.put(place.header(), formatter.formatted(place.header(), form.header(framework)));
+                    files.put(
+                        place.header(),
+                        formatter.formatted(place.header(), form.header(framework)));
                   }
-                  files.put(place.file(), checksums.listedIn(formatter.formatted(place.file(), draft.file().text())));
+                  files.put(
+                      place.file(),
+                      checksums.listedIn(formatter.formatted(place.file(), draft.file().text())));
                   return files;
                 });
-    BitSet covered = draft.sheet.entries().count() == recorded ? draft.covered : runs.run(draft.file(), header(RowFramework.NONE)).covered();
+    BitSet covered =
+        draft.sheet.entries().count() == recorded
+            ? draft.covered
+            : runs.run(draft.file(), header(RowFramework.NONE)).covered();
 
     SequencedMap<Path, String> files = new LinkedHashMap<>(registered.files());
     registered
@@ -162,7 +190,9 @@ final class RowInstaller {
             it ->
                 files.put(
                     it,
-                    BuildBlock.appended(ProjectFiles.text(place.root().resolve(it), StandardCharsets.ISO_8859_1), LibraryCalls.asBytes(registered.lines()))));
+                    BuildBlock.appended(
+                        ProjectFiles.text(place.root().resolve(it), StandardCharsets.ISO_8859_1),
+                        LibraryCalls.asBytes(registered.lines()))));
     write(files);
     int rows = (int) draft.sheet.entries().count();
     return new LibraryReport.Installed(
@@ -185,12 +215,16 @@ final class RowInstaller {
     try {
       for (Map.Entry<Path, String> each : files.entrySet()) {
         Path file = place.root().resolve(each.getKey());
-        Optional<byte[]> old = Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+        Optional<byte[]> old =
+            Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
         byte[] content = each.getValue().getBytes(StandardCharsets.ISO_8859_1);
         if (old.isPresent()) {
           OwnedFiles.rewrite(file, content);
         } else {
-          Files.write(Files.createDirectories(file.resolveSibling("")).resolve(String.valueOf(file.getFileName())), content);
+          Files.write(
+              Files.createDirectories(file.resolveSibling(""))
+                  .resolve(String.valueOf(file.getFileName())),
+              content);
         }
         before.put(file, old);
       }
@@ -207,17 +241,24 @@ final class RowInstaller {
   }
 
   /** As many of some rows as add at most so many lines, with their results. */
-  private RowDraft draft(Function<Set<String>, InstalledFile> base, Offer offer, List<Row> rows, int room) throws IOException {
+  private RowDraft draft(
+      Function<Set<String>, InstalledFile> base, Offer offer, List<Row> rows, int room)
+      throws IOException {
     InstalledFile old = base.apply(Set.of());
     SuiteText suite = old.suite();
     IntFunction<RowSheet> first =
         count ->
             NewRows.print(offer.source, rows.subList(0, count), suite, true, false)
-                .map(it -> Optional.of(it.expecting(Optional.of("x ".repeat((int) it.row().probe().textSize() / 2)))));
+                .map(
+                    it ->
+                        Optional.of(
+                            it.expecting(
+                                Optional.of("x ".repeat((int) it.row().probe().textSize() / 2)))));
     int most = room + (suite.tests().isEmpty() ? 0 : InstalledFile.lines(old.text()));
     int fitting = 0;
-    for (int step = Integer.highestOneBit(rows.size()); step > 0; step /= 2) {
-      if (fitting + step <= rows.size() && InstalledFile.lines(old.adding(first.apply(fitting + step)).text()) <= most) {
+    for (int step = Integer.highestOneBit(Math.min(rows.size(), room / 2)); step > 0; step /= 2) {
+      if (fitting + step <= rows.size()
+          && InstalledFile.lines(old.adding(first.apply(fitting + step)).text()) <= most) {
         fitting += step;
       }
     }
@@ -232,7 +273,9 @@ final class RowInstaller {
     InstalledFile file = new InstalledFile(form, place.name(), before);
     InstalledRuns.Result run = runs.run(file, header(RowFramework.NONE));
     if (!run.isBuilt()) {
-      throw failure("its rows do not build; mend or delete those that the message names: " + RowDraft.firstError(run.messages(), place.name()));
+      throw failure(
+          "its rows do not build; mend or delete those that the message names: "
+              + RowDraft.firstError(run.messages(), place.name()));
     }
     file = judged(file, run);
 
@@ -240,19 +283,31 @@ final class RowInstaller {
     int rows = new RowLines(before).size();
     Set<String> changed = checksums.changedSince(before);
     boolean wantsMore = context.options().policy().polish();
-    if (changes.isEmpty() && context.options().writesSuites() && (wantsMore || !changed.isEmpty())) {
+    if (changes.isEmpty()
+        && context.options().writesSuites()
+        && (wantsMore || !changed.isEmpty())) {
       InstalledFile old = file.with(FunctionChecksums.withoutList(file.text()));
-      int room = wantsMore ? room() / 2 : Math.max(LEAST_ADDED_LINES, room() * changed.size() / checksums.size());
+      int room =
+          wantsMore
+              ? room() / 2
+              : Math.max(LEAST_ADDED_LINES, room() * changed.size() / checksums.size());
       file = withRowsFor(wantsMore ? _ -> true : changed::contains, old, covered, room);
       file = file.with(checksums.listedIn(file.text()));
     }
 
     if (!file.text().equals(before)) {
-      boolean hasWindowsEnds = ProjectFiles.text(place.root().resolve(place.file()), StandardCharsets.ISO_8859_1).contains("\r\n");
-      OwnedFiles.rewrite(place.root().resolve(place.file()), file.text().replace("\n", hasWindowsEnds ? "\r\n" : "\n").getBytes(StandardCharsets.ISO_8859_1));
+      boolean hasWindowsEnds =
+          ProjectFiles.text(place.root().resolve(place.file()), StandardCharsets.ISO_8859_1)
+              .contains("\r\n");
+      OwnedFiles.rewrite(
+          place.root().resolve(place.file()),
+          file.text()
+              .replace("\n", hasWindowsEnds ? "\r\n" : "\n")
+              .getBytes(StandardCharsets.ISO_8859_1));
     }
     int all = new RowLines(file.text()).size();
-    return new LibraryReport.Installed(place.file().toString(), all, all - rows, library.targetsOf(covered), 0, "", "", "");
+    return new LibraryReport.Installed(
+        place.file().toString(), all, all - rows, library.targetsOf(covered), 0, "", "", "");
   }
 
   /** Fills in the open rows and rewrites the accepted ones. The others that differ are changes. */
@@ -262,18 +317,34 @@ final class RowInstaller {
     Map<Integer, String> rewritten = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
       String result = run.results().get(i);
-      String test = suite.at(file.name(), rows.lineOf(i)).flatMap(suite::testOf).orElse(place.program());
+      String test =
+          suite.at(file.name(), rows.lineOf(i)).flatMap(suite::testOf).orElse(place.program());
       String function = test.replaceFirst("^test_", "");
       if (result == null) {
         // A row that the preprocessor or a condition skips has no result either.
         if (i == run.crashed()) {
-          changes.add(ModuleReport.Change.failed(function, test, "%s:%d: %s ends the program".formatted(place.file(), rows.lineOf(i), rows.callOf(i))));
+          changes.add(
+              ModuleReport.Change.failed(
+                  function,
+                  test,
+                  "%s:%d: %s ends the program"
+                      .formatted(place.file(), rows.lineOf(i), rows.callOf(i))));
         }
       } else if (!rows.expects(i, result)) {
-        ModuleReport.Change change = ModuleReport.Change.failed(function, test, rows.difference(place.file().toString(), 1, i, result));
-        if (context.options().writesSuites() && (rows.isOpen(i) || context.options().policy().accepts(change))) {
+        ModuleReport.Change change =
+            ModuleReport.Change.failed(
+                function, test, rows.difference(place.file().toString(), 1, i, result));
+        if (context.options().writesSuites()
+            && (rows.isOpen(i) || context.options().policy().accepts(change))) {
           rewritten.put(i, result);
-          context.user().note(Printable.line(rows.isOpen(i) ? "%s:%d: filled in %s".formatted(place.file(), rows.lineOf(i), RowSheet.quoted(result)) : "accepted: " + change.difference()));
+          context
+              .user()
+              .note(
+                  Printable.line(
+                      rows.isOpen(i)
+                          ? "%s:%d: filled in %s"
+                              .formatted(place.file(), rows.lineOf(i), RowSheet.quoted(result))
+                          : "accepted: " + change.difference()));
         } else {
           changes.add(change);
           run.alone().remove(i);
@@ -284,12 +355,17 @@ final class RowInstaller {
   }
 
   /** Adds the rows that reach new slots of some functions, or that first call one of them. */
-  private InstalledFile withRowsFor(Predicate<String> functions, InstalledFile old, BitSet covered, int room) throws IOException {
+  private InstalledFile withRowsFor(
+      Predicate<String> functions, InstalledFile old, BitSet covered, int room) throws IOException {
     BitSet open = seeds.slotsOf(functions);
     open.andNot(covered);
     Set<String> words = old.suite().words();
     Set<String> uncalled =
-        library.functions().filter(functions).filter(it -> !words.contains(it.replaceFirst(".*::", "")) && !it.contains("operator")).collect(Collectors.toSet());
+        library
+            .functions()
+            .filter(functions)
+            .filter(it -> !words.contains(it.replaceFirst(".*::", "")) && !it.contains("operator"))
+            .collect(Collectors.toSet());
     if (open.isEmpty() && uncalled.isEmpty()) {
       return old;
     }
@@ -297,7 +373,8 @@ final class RowInstaller {
     Offer offer = source.rowsFor((BitSet) open.clone(), Set.copyOf(uncalled)::contains);
     List<Row> rows = new ArrayList<>();
     for (Row each : offer.rows) {
-      if (uncalled.remove(offer.source.functionOf(each)) || each.probe().goals().stream().anyMatch(open::get)) {
+      if (uncalled.remove(offer.source.functionOf(each))
+          || each.probe().goals().stream().anyMatch(open::get)) {
         rows.add(each);
         each.probe().goals().stream().forEach(open::clear);
       }
@@ -307,7 +384,10 @@ final class RowInstaller {
       return old;
     }
     covered.or(draft.covered);
-    boolean isFormatted = formatter.formatted(place.file(), old.text()).strip().equals(old.text().strip());
-    return isFormatted ? old.with(formatter.formatted(place.file(), draft.file().text())) : draft.file();
+    boolean isFormatted =
+        formatter.formatted(place.file(), old.text()).strip().equals(old.text().strip());
+    return isFormatted
+        ? old.with(formatter.formatted(place.file(), draft.file().text()))
+        : draft.file();
   }
 }

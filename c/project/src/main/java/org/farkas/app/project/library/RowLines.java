@@ -61,7 +61,11 @@ final class RowLines {
 
   /** How many rows a text has, also those whose results are not compared. */
   static int count(String source) {
-    return (int) new Tokens(source).texts().filter(it -> it.equals("ROW") || it.equals("ROW_THAT_VARIES")).count();
+    return (int)
+        new Tokens(source)
+            .texts()
+            .filter(it -> it.equals("ROW") || it.equals("ROW_THAT_VARIES"))
+            .count();
   }
 
   int size() {

@@ -20,7 +20,9 @@ import org.farkas.rows.Step;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
-/** Gives the installer its rows: those of this run's search if that was for all slots, or new ones. */
+/**
+ * Gives the installer its rows: those of this run's search if that was for all slots, or new ones.
+ */
 @NullMarked
 final class RowOffers implements RowInstaller.Source {
   private final LibrarySeeds seeds;
@@ -36,7 +38,11 @@ final class RowOffers implements RowInstaller.Source {
    * @param stored gives the scenarios of the suite in the output folder
    * @param trial gives a trial of rows in a suite of their own
    */
-  RowOffers(LibrarySeeds seeds, LongSupplier millis, Supplier<Stream<Scenario>> stored, Supplier<NewRows> trial) {
+  RowOffers(
+      LibrarySeeds seeds,
+      LongSupplier millis,
+      Supplier<Stream<Scenario>> stored,
+      Supplier<NewRows> trial) {
     this.seeds = seeds;
     this.library = seeds.library();
     this.millis = millis;
@@ -47,25 +53,43 @@ final class RowOffers implements RowInstaller.Source {
   /** Takes what a search for all slots has found, and those of its rows that have passed. */
   void take(LibrarySearch.Result found, RowSheet passed) {
     RowInstaller.Offer offer = offer(found, passed, true);
-    whole =
-        Optional.of(
-            whole
-                .filter(it -> it.rows().size() >= offer.rows().size())
-                .orElse(offer));
+    whole = Optional.of(whole.filter(it -> it.rows().size() >= offer.rows().size()).orElse(offer));
   }
 
   private RowInstaller.Offer offer(LibrarySearch.Result found, RowSheet passed, boolean hasKills) {
-    Set<List<Step>> stable = passed.entries().filter(it -> it.expected().isPresent()).map(it -> it.row().steps()).collect(Collectors.toSet());
-    return new RowInstaller.Offer(found.source(), installable(found).stream().filter(it -> stable.contains(it.steps())).toList(), hasKills);
+    Set<List<Step>> stable =
+        passed
+            .entries()
+            .filter(it -> it.expected().isPresent())
+            .map(it -> it.row().steps())
+            .collect(Collectors.toSet());
+    return new RowInstaller.Offer(
+        found.source(),
+        installable(found).stream().filter(it -> stable.contains(it.steps())).toList(),
+        hasKills);
   }
 
   /** An installed test reads no file of the project, and is linked with nothing but the library. */
   private List<Row> installable(LibrarySearch.Result found) {
-    Set<ApiOperation.Purpose> refused = Set.of(ApiOperation.Purpose.FIXTURE, ApiOperation.Purpose.PROGRAM, ApiOperation.Purpose.FAIL_ALLOCATION);
+    Set<ApiOperation.Purpose> refused =
+        Set.of(
+            ApiOperation.Purpose.FIXTURE,
+            ApiOperation.Purpose.PROGRAM,
+            ApiOperation.Purpose.FAIL_ALLOCATION);
     return found.rows().readable().stream()
         .filter(row -> !row.shows().isEmpty())
-        .filter(row -> row.steps().stream().noneMatch(it -> refused.contains(library.api().operations().get(it.operation()).purpose())))
-        .filter(row -> row.steps().stream().flatMap(it -> it.arguments().stream()).noneMatch(Argument::hasSample))
+        .filter(
+            row ->
+                row.steps().stream()
+                    .noneMatch(
+                        it ->
+                            refused.contains(
+                                library.api().operations().get(it.operation()).purpose())))
+        .filter(
+            row ->
+                row.steps().stream()
+                    .flatMap(it -> it.arguments().stream())
+                    .noneMatch(Argument::hasSample))
         .toList();
   }
 
@@ -77,8 +101,14 @@ final class RowOffers implements RowInstaller.Source {
     long time = millis.getAsLong();
     LibraryMutants mutants = LibraryMutants.build(library, functions, time);
     LibrarySearch.Result found =
-        LibrarySearch.run(library.engine(), library.api(), seeds.request(slots, mutants.unreached(), functions, stored.get(), time));
-    RowSheet sheet = NewRows.print(found.source(), installable(found), SuiteText.EMPTY, false, library.checksLeaks());
-    return offer(found, sheet.tables().isEmpty() ? sheet : trial.get().deliver(sheet).sheet(), false);
+        LibrarySearch.run(
+            library.engine(),
+            library.api(),
+            seeds.request(slots, mutants.unreached(), functions, stored.get(), time));
+    RowSheet sheet =
+        NewRows.print(
+            found.source(), installable(found), SuiteText.EMPTY, false, library.checksLeaks());
+    return offer(
+        found, sheet.tables().isEmpty() ? sheet : trial.get().deliver(sheet).sheet(), false);
   }
 }

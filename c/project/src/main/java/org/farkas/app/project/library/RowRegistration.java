@@ -29,7 +29,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts texts) {
   private static final int MAX_ROUNDS = 4;
-  private static final Pattern STANDARD = Pattern.compile("--?std=(?:c|gnu)(?:\\+\\+)?(\\w+)|-ansi");
+  private static final Pattern STANDARD =
+      Pattern.compile("--?std=(?:c|gnu)(?:\\+\\+)?(\\w+)|-ansi");
 
   /**
    * The files to write, with one byte in each char.
@@ -59,7 +60,10 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
     if (!place.isCpp()) {
       return given.matches("89|90") ? "99" : "";
     }
-    return Map.of("98", "11", "03", "11", "89", "11", "0x", "11", "1y", "14", "1z", "17", "2a", "20", "2b", "23", "2c", "26").getOrDefault(given, given);
+    return Map.of(
+            "98", "11", "03", "11", "89", "11", "0x", "11", "1y", "14", "1z", "17", "2a", "20",
+            "2b", "23", "2c", "26")
+        .getOrDefault(given, given);
   }
 
   private List<Path> includeFolders() {
@@ -79,7 +83,13 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
     // A header that is there already has its framework.
     boolean hasHeader = Files.exists(place.root().resolve(place.header()));
     RowFramework framework =
-        RowFramework.of(hasHeader ? List.of(ProjectFiles.text(place.root().resolve(place.header()), StandardCharsets.ISO_8859_1)) : texts.tests(), place.isCpp());
+        RowFramework.of(
+            hasHeader
+                ? List.of(
+                    ProjectFiles.text(
+                        place.root().resolve(place.header()), StandardCharsets.ISO_8859_1))
+                : texts.tests(),
+            place.isCpp());
     BuildTarget target = context().sources().targets().apply(library.own.getFirst().source());
     TestProgram test =
         new TestProgram(
@@ -90,23 +100,37 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
             includeFolders(),
             Optional.of(framework.libraries()).filter(_ -> !framework.equals(RowFramework.NONE)));
     List<BuildBlock> blocks = setup.blocksFor(test);
-    if (blocks.stream().map(BuildBlock::file).distinct().anyMatch(it -> test.isNamedIn(ProjectFiles.text(place.root().resolve(it), StandardCharsets.ISO_8859_1)))) {
+    if (blocks.stream()
+        .map(BuildBlock::file)
+        .distinct()
+        .anyMatch(
+            it ->
+                test.isNamedIn(
+                    ProjectFiles.text(place.root().resolve(it), StandardCharsets.ISO_8859_1)))) {
       return new Result(files.of(hasHeader ? framework : RowFramework.NONE), "", Optional.empty());
     }
 
     String error = "Farkas finds no library in its build files";
-    try (TrialBuild build = new TrialBuild(setup, context().layout().out(), context().user(), context().whole())) {
+    try (TrialBuild build =
+        new TrialBuild(setup, context().layout().out(), context().user(), context().whole())) {
       for (BuildBlock block : blocks) {
         for (int round = 1; round <= MAX_ROUNDS; round++) {
-          SequencedMap<Path, String> all = files.of(block.hasFramework() ? framework : RowFramework.NONE);
+          SequencedMap<Path, String> all =
+              files.of(block.hasFramework() ? framework : RowFramework.NONE);
           TrialBuild.Outcome outcome = build.run(test, block, all);
-          DebugLog.log("the project's build of %s with%n%s%s", test.name(), block.tried(), outcome.passed() ? "passes" : outcome.error() + "\n" + outcome.output());
+          DebugLog.log(
+              "the project's build of %s with%n%s%s",
+              test.name(),
+              block.tried(),
+              outcome.passed() ? "passes" : outcome.error() + "\n" + outcome.output());
           boolean isQuieter = draft.silence(place.name(), outcome.output());
           if (outcome.passed() && (!isQuieter || round == MAX_ROUNDS)) {
             return new Result(all, block.text(), Optional.of(block.file()));
           }
           error = outcome.passed() ? error : outcome.error();
-          if (!isQuieter && !draft.dropBlamed(draft.file().with(all.getOrDefault(place.file(), "")), outcome.output())) {
+          if (!isQuieter
+              && !draft.dropBlamed(
+                  draft.file().with(all.getOrDefault(place.file(), "")), outcome.output())) {
             break;
           }
         }
@@ -118,18 +142,23 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
   /** A rule for Make, which builds the test from the library's sources. */
   private String command() {
     List<String> words = new ArrayList<>();
-    FlagPaths.rebased(FlagPaths.within(library.own.getFirst().flags().forSuites(), place.root()), place.root(), place.root()).stream()
+    FlagPaths.rebased(
+            FlagPaths.within(library.own.getFirst().flags().forSuites(), place.root()),
+            place.root(),
+            place.root())
+        .stream()
         .filter(it -> it.matches("-[ID].+"))
         .forEach(words::add);
     if (!standard().isEmpty()) {
       words.add((place.isCpp() ? "-std=gnu++" : "-std=gnu") + standard());
     }
     words.add(place.file().toString());
-    library.files.stream().filter(it -> !it.hasMain())
+    library.files.stream()
+        .filter(it -> !it.hasMain())
         .flatMap(it -> it.sources().stream())
         .filter(it -> !HeaderHosts.isHost(it.file()))
         .forEach(it -> words.add(it.file().toString()));
-    
+
     words.addAll(library.program().libraries());
     words.addAll(List.of("-lm", "-o", place.program()));
     return "check-%s-rows:\n\t%s %s\n\t./%s\n"

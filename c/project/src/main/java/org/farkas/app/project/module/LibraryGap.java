@@ -1,12 +1,11 @@
 package org.farkas.app.project.module;
 
-import org.farkas.app.project.store.ProjectLayout;
-
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.model.Mutant;

@@ -1,11 +1,10 @@
 package org.farkas.app.project.module;
 
-import java.util.concurrent.ConcurrentHashMap;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.model.Mutant;
 import org.jspecify.annotations.NullMarked;
@@ -16,12 +15,17 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param survivors those that the tests reach and do not kill
  * @param weaklyTested the functions with so many survivors that a search for them alone pays
-  * @param killedDirectly the modules add the survivors that their new tests kill
+ * @param killedDirectly the modules add the survivors that their new tests kill
  */
 @NullMarked
-public record LibraryKills(List<Mutant> killed, List<Mutant> survivors, List<String> weaklyTested, Set<Mutant> killedDirectly) {
+public record LibraryKills(
+    List<Mutant> killed,
+    List<Mutant> survivors,
+    List<String> weaklyTested,
+    Set<Mutant> killedDirectly) {
   public static LibraryKills empty() {
-    return new LibraryKills(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), ConcurrentHashMap.newKeySet());
+    return new LibraryKills(
+        new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), ConcurrentHashMap.newKeySet());
   }
 
   /** The mutant without what differs between searches and machines: its number and the root. */
@@ -48,6 +52,7 @@ public record LibraryKills(List<Mutant> killed, List<Mutant> survivors, List<Str
     return new LibraryKills(
         killed.stream().filter(it -> names.contains(it.function())).toList(),
         survivors.stream().filter(it -> names.contains(it.function())).toList(),
-        weaklyTested.stream().filter(names::contains).toList(), ConcurrentHashMap.newKeySet());
+        weaklyTested.stream().filter(names::contains).toList(),
+        ConcurrentHashMap.newKeySet());
   }
 }

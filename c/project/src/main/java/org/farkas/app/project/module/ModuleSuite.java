@@ -134,8 +134,8 @@ final class ModuleSuite implements UnitOutcome {
     }
     chosen.forEach(it -> module.noteKills(tests.get(it)));
     SuitePlan named =
- SuiteSelection.named(
- module.pathResults.addedTo(chosen, tests),
+        SuiteSelection.named(
+            module.pathResults.addedTo(chosen, tests),
             tests,
             result.findings(),
             unit.ledger(),

@@ -1,7 +1,5 @@
 package org.farkas.app.project.module;
 
-import org.farkas.search.Candidate;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -34,6 +32,7 @@ import org.farkas.model.Mutant;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.TargetKeys;
 import org.farkas.schedule.Progress;
+import org.farkas.search.Candidate;
 import org.farkas.search.Corpus;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.portfolio.Strategy;
