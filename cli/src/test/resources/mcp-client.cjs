@@ -136,6 +136,10 @@ async function judgeLibraryTests(ending) {
   const weak = await call('judge', { ...source, test: `${head}\n{\n    toll(3);\n}` });
   assert.deepEqual(weak.losesMutants, strong.killsMutants);
   assert.match(weak.note, /gains no target/);
+
+  const row = await call('judge', { ...source, test: 'ROW(show_int(toll(38)), "?")' });
+  assert.ok(row.passes, JSON.stringify(row));
+  assert.match(row.patch, /\+ +ROW\(show_int\(toll\(38\)\), "42"\);/);
 }
 
 async function main() {

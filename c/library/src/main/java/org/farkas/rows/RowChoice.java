@@ -70,6 +70,9 @@ final class RowChoice {
     double effort;
     boolean isChosen;
 
+    /** Whether it only calls getters that a view calls too. */
+    boolean onlyRepeatsView;
+
     Candidate(Row row, int order) {
       this.row = row;
       this.order = order;
@@ -124,8 +127,7 @@ final class RowChoice {
         int shared = fixture.map(it -> it.steps().size() + it.releases().size()).orElse(0);
         int own = row.steps().size() - shared;
         boolean isInline =
-            own <= (fixture.isPresent() ? INLINE_STEPS : 1)
-                && body.sample().steps().size() - shared <= INLINE_STEPS;
+            body.sample().steps().size() - shared <= (fixture.isPresent() ? INLINE_STEPS : 1);
         if (fixture.isPresent()) {
           Shared macro = fixtures.computeIfAbsent(fixture.get(), _ -> new Shared());
           macro.lines = shared + FRAME_LINES + 2;
@@ -152,6 +154,11 @@ final class RowChoice {
         each.effort =
             (Math.ceilDiv(width, LINE_WIDTH) + (double) width / LINE_WIDTH) / 2
                 + costs.distance(row) / DISTANCE_PER_LINE;
+        each.onlyRepeatsView =
+            fixture.isPresent()
+                && own > 0
+                && row.calls().stream()
+                    .allMatch(it -> it.quiet() || subject.isInView(it.operation()));
         each.needs.forEach(it -> it.users.add(each));
         all.add(each);
       }
@@ -173,7 +180,12 @@ final class RowChoice {
     double gain = KILL_WEIGHT * candidate.row.kills().size();
     Goals goals = candidate.row.probe().goals();
     for (int i = 0; i < goals.size(); i++) {
-      gain += !reached.get(goals.get(i)) && subject.isWanted(goals.get(i)) ? 1 : 0;
+      int goal = goals.get(i);
+      boolean counts =
+          candidate.onlyRepeatsView
+              ? subject.isTarget(goal) && subject.isWanted(goal)
+              : subject.isWanted(goal);
+      gain += counts && !reached.get(goal) ? 1 : 0;
     }
     double effort = candidate.effort;
     for (Shared each : candidate.needs) {

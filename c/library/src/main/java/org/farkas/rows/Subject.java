@@ -19,6 +19,12 @@ public interface Subject {
   /** Whether a goal needs a row. The others only steer the search. */
   boolean isWanted(int goal);
 
+  /** Whether a goal is a part of the coverage, and not only something that a row should show. */
+  boolean isTarget(int goal);
+
+  /** Whether a view calls an operation. */
+  boolean isInView(int operation);
+
   /** Whether the library has mutants. */
   boolean hasMutants();
 

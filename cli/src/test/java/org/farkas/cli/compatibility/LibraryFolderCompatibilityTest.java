@@ -41,6 +41,39 @@ class LibraryFolderCompatibilityTest extends ProjectFixture {
   }
 
   @Test
+  void rowsJoinTheTestsOfAnOldCSuite() throws Exception {
+    copy("c");
+    edit("tally.h", "void tally_free", "int tally_halve(tally *t);\nvoid tally_free");
+    edit(
+        "tally.c",
+        "void tally_free",
+        "int tally_halve(tally *t) { return t->sum > 9 ? t->sum /= 2 : -1; }\nvoid tally_free");
+
+    getsRows("farkas-out/tests/test_tally_library.c", "tally_add_returns_0_for_2", "tally_halve");
+  }
+
+  @Test
+  void rowsJoinTheTestsOfAnOldCppSuite() throws Exception {
+    copy("cpp");
+    Tools.require(shell("pkg-config --exists gtest") == 0, "GoogleTest");
+    edit("meter.h", "int level() const;", "int level() const;\n    int halve();");
+    edit(
+        "meter.cpp",
+        "int Meter::level()",
+        "int Meter::halve() { return level_ > 9 ? level_ /= 2 : -1; }\nint Meter::level()");
+
+    getsRows("farkas-out/tests/test_meter_library.cpp", "Meter(7).level()", "halve");
+  }
+
+  private void getsRows(String suite, String oldTest, String function) throws Exception {
+    assertThat(run("--budget=1s", "--require=mcdc=100")).as(said()).isZero();
+    assertThat(said()).doesNotContain("warning");
+    assertThat(text(suite)).contains(oldTest).containsPattern("ROW\\(.*" + function);
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+    assertThat(check()).as(said()).isZero();
+  }
+
+  @Test
   void java() throws IOException {
     copy("java");
     isKept(

@@ -18,6 +18,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.engine.EngineProtocol.Question;
 import org.farkas.library.views.Inspector;
+import org.farkas.library.views.ViewPart;
 import org.farkas.library.views.Views;
 import org.farkas.rows.Argument;
 import org.farkas.rows.Goals;
@@ -57,6 +58,7 @@ final class EngineSubject implements Subject, Inspector {
   private final long startNanos = System.nanoTime();
   private List<Signature> signatures;
   private @Nullable Views views;
+  private final BitSet viewed = new BitSet();
   private long countedMillis;
 
   /** What the last search for killers has left. */
@@ -97,6 +99,16 @@ final class EngineSubject implements Subject, Inspector {
   @Override
   public boolean isWanted(int goal) {
     return goal < request.slots() ? request.wanted().get(goal) : goal < request.slots() + NOTES;
+  }
+
+  @Override
+  public boolean isTarget(int goal) {
+    return goal < request.slots();
+  }
+
+  @Override
+  public boolean isInView(int operation) {
+    return viewed.get(operation);
   }
 
   @Override
@@ -191,6 +203,12 @@ final class EngineSubject implements Subject, Inspector {
   @Override
   public void define(Views defined) {
     views = defined;
+    viewed.clear();
+    defined.all().stream()
+        .flatMap(it -> it.parts().stream())
+        .flatMap(ViewPart::singles)
+        .filter(it -> it.kind() == ViewPart.Kind.GETTER)
+        .forEach(it -> viewed.set(it.operation()));
     ask(EngineInput.of(api, defined), 0);
   }
 

@@ -246,14 +246,20 @@ final class RowInstaller {
       throws IOException {
     InstalledFile old = base.apply(Set.of());
     SuiteText suite = old.suite();
+    // Beside the other rows of its search, a further row is more likely to get a body that the file
+    // has.
+    List<Row> others = suite.tests().isEmpty() ? List.of() : offer.rows;
     IntFunction<RowSheet> first =
-        count ->
-            NewRows.print(offer.source, rows.subList(0, count), suite, true, false)
-                .map(
-                    it ->
-                        Optional.of(
-                            it.expecting(
-                                Optional.of("x ".repeat((int) it.row().probe().textSize() / 2)))));
+        count -> {
+          List<Row> taken = rows.subList(0, count);
+          return NewRows.print(offer.source, others.isEmpty() ? taken : others, suite, true, false)
+              .map(
+                  it ->
+                      Optional.of(
+                              it.expecting(
+                                  Optional.of("x ".repeat((int) it.row().probe().textSize() / 2))))
+                          .filter(_ -> others.isEmpty() || taken.contains(it.row())));
+        };
     int most = room + (suite.tests().isEmpty() ? 0 : InstalledFile.lines(old.text()));
     int fitting = 0;
     for (int step = Integer.highestOneBit(Math.min(rows.size(), room / 2)); step > 0; step /= 2) {

@@ -27,12 +27,14 @@ class LibraryCreditTest {
             new LibraryKills(
                 List.of(mutant("own", 1), mutant("other", 5)),
                 List.of(mutant("own", 2), mutant("other", 6)),
-                List.of("own", "other")));
+                List.of("own", "other"),
+                Set.of()));
 
     String sent = RecordJson.write(credit.packed(Set.of(), List.of("own")));
 
     assertThat(RecordJson.parse(sent, LibraryCredit.Packed.class).at(Path.of("/executor")).kills())
         .isEqualTo(
-            new LibraryKills(List.of(mutant("own", 1)), List.of(mutant("own", 2)), List.of("own")));
+            new LibraryKills(
+                List.of(mutant("own", 1)), List.of(mutant("own", 2)), List.of("own"), Set.of()));
   }
 }
