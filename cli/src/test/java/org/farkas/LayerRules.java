@@ -54,6 +54,7 @@ final class LayerRules {
           "frontend",
           "emit",
           "replay",
+          "rows",
           "library",
           "jvm",
           "report",

@@ -197,7 +197,8 @@ class OneOwnerTest {
             "ProgramExport",
             "Shipment",
             "TaskArchive",
-            "TestWorkspace");
+            "TestWorkspace",
+            "TrialBuild");
   }
 
   /** Each of these classes reads a file before it changes it, or has created the folder. */
@@ -216,6 +217,7 @@ class OneOwnerTest {
             "OldBuild",
             "OldFolder",
             "OutputFolder",
+            "RowInstaller",
             "ScratchFolder",
             "SuiteFormatter",
             "TaskRun",

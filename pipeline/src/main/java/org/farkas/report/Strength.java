@@ -3,7 +3,6 @@ package org.farkas.report;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.farkas.report.console.Phrases;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -78,9 +77,9 @@ public record Strength(
     String coverage =
         "%s (%s %%), by %s"
             .formatted(
-                Phrases.count(targets, (more + " target").strip()),
+                count(targets, (more + " target").strip()),
                 Totals.percent(targets, allTargets),
-                Phrases.count(tests, kind.equals(DIRECT) ? "test" : "row"));
+                count(tests, kind.equals(DIRECT) ? "test" : "row"));
     return mutants == 0
         ? coverage
         : "%s; %s%s %%%s of %s killed"
@@ -89,6 +88,10 @@ public record Strength(
                 kind.equals(INSTALLED) ? "at least " : "",
                 Totals.percent(killed, mutants),
                 more,
-                Phrases.count(mutants, "mutant"));
+                count(mutants, "mutant"));
+  }
+
+  private static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.app.jvm.install.Backup;
+import org.farkas.app.committed.Backup;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.base.DiagnosticException;

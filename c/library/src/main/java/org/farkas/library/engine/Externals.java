@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.farkas.library.api.SystemStubs;
 import org.farkas.replay.run.SymbolTable;
 import org.jspecify.annotations.NullMarked;
 

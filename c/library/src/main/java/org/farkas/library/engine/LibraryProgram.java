@@ -20,6 +20,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.library.api.SystemStubs;
 import org.farkas.library.text.SupportText;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.SuiteBuild;

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
 import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** The definitions that the tests of a C++ library share with its search. */
@@ -96,6 +97,10 @@ public final class CppSupport {
   /** The text of an installed file that starts with some includes. */
   public static InstalledText installed(CppInterface cpp, String includes) {
     return new InstalledText(
-        true, includes, words -> forCalls(cpp, words), Set.of(), List.of("farkas_calls();"));
+        Language.CPP,
+        includes,
+        words -> forCalls(cpp, words),
+        Set.of(),
+        List.of("farkas_calls();"));
   }
 }

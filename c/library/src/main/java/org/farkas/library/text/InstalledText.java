@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.farkas.base.Resources;
 import org.farkas.base.text.CLexer;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record InstalledText(
-    boolean isCpp,
+    Language language,
     String includes,
     Function<Set<String>, String> support,
     Set<String> roots,
@@ -40,12 +41,44 @@ public record InstalledText(
     return Resources.text(InstalledText.class, "installed/" + file);
   }
 
-  public static String headerName(boolean isCpp) {
-    return isCpp ? "farkas_rows.hpp" : "farkas_rows.h";
+  public static String headerName(Language language) {
+    return switch (language) {
+      case C -> "farkas_rows.h";
+      case CPP -> "farkas_rows.hpp";
+    };
+  }
+
+  public static String fileName(String library, Language language) {
+    return "test_%s_rows.%s"
+        .formatted(
+            library,
+            switch (language) {
+              case C -> "c";
+              case CPP -> "cpp";
+            });
+  }
+
+  /** Whether a {@code main} in the file calls the tests. Otherwise they register themselves. */
+  public boolean hasMain() {
+    return language == Language.C;
+  }
+
+  /** Whether a file gets only the definitions of its helpers that it names. */
+  public boolean prunesHelpers() {
+    return language == Language.C;
+  }
+
+  /** What follows the start in a file without rows. */
+  public String withoutRows() {
+    return hasMain()
+        ? "static void %s(void) { }\n\nint main(void)\n{\n    return rows_done();\n}\n"
+            .formatted(RESET)
+        : "static void %s() { }\n".formatted(RESET);
   }
 
   /** Farkas runs the rows without their framework, by defining {@code ROW} before this header. */
   public String header(RowFramework framework) {
+    boolean isCpp = language == Language.CPP;
     return part("start.h")
         + (isCpp ? CppSupport.STANDARD_HEADERS : SupportText.STANDARD_HEADERS)
         + "\n"
@@ -60,7 +93,7 @@ public record InstalledText(
   /** What lets Farkas run an installed file without its framework. It stands before the file. */
   public String runner() {
     return "#define ROW(call, expected) ROW_RUN(call)\n#define rows_done() 0\n"
-        + part(isCpp ? "plain.hpp" : "plain.h");
+        + part(hasMain() ? "plain.h" : "plain.hpp");
   }
 
   /** The start of a new file. It tells the compiler to keep quiet about some warnings. */
@@ -110,7 +143,7 @@ public record InstalledText(
 
   /** The name of a test in reports. */
   public String nameOf(RowSheet.Table table) {
-    return table.name() + (isCpp && !isSplit(table) ? "_rows" : "");
+    return table.name() + (!hasMain() && !isSplit(table) ? "_rows" : "");
   }
 
   private static boolean isSplit(RowSheet.Table table) {
@@ -119,7 +152,7 @@ public record InstalledText(
 
   public String test(RowSheet.Table table) {
     String rows = RowSheet.indented(table.statements());
-    if (!isCpp) {
+    if (hasMain()) {
       return "static void %s(void)\n{\n%s}\n".formatted(table.name(), rows);
     }
     return "TEST(%s) {\n%s}\n"

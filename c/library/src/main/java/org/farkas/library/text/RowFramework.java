@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.text.Include;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,41 +22,44 @@ public record RowFramework(Kind kind, String header) {
 
   /** A framework, with patterns for its header and for the names of its libraries. */
   public enum Kind {
-    PLAIN("(?!)", "(?!)"),
-    CMOCKA("(.*/)?cmocka\\.h", "cmocka"),
-    GOOGLETEST("(.*/)?g(test|mock)\\.h", "gtest|gmock"),
-    CATCH3("catch2/catch_\\w+\\.hpp", "catch"),
-    CATCH2("(.*/)?catch\\.hpp", "catch"),
-    DOCTEST("(.*/)?doctest\\.h", "doctest");
+    PLAIN(Language.C, "(?!)", "(?!)"),
+    CMOCKA(Language.C, "(.*/)?cmocka\\.h", "cmocka"),
+    GOOGLETEST(Language.CPP, "(.*/)?g(test|mock)\\.h", "gtest|gmock"),
+    CATCH3(Language.CPP, "catch2/catch_\\w+\\.hpp", "catch"),
+    CATCH2(Language.CPP, "(.*/)?catch\\.hpp", "catch"),
+    DOCTEST(Language.CPP, "(.*/)?doctest\\.h", "doctest");
 
+    private final Language language;
     private final String headers;
     private final String libraries;
 
-    Kind(String headers, String libraries) {
+    Kind(Language language, String headers, String libraries) {
+      this.language = language;
       this.headers = headers;
       this.libraries = libraries;
     }
   }
 
-  private static final Pattern INCLUDE =
-      Pattern.compile("(?m)^\\h*#\\h*include\\h*([<\"]([\\w./-]+)[>\"])");
-
   /** The framework that most of some test files include, if tests in this language can use it. */
-  public static RowFramework of(List<String> tests, boolean isCpp) {
+  public static RowFramework of(List<String> tests, Language language) {
     return tests.stream()
-        .flatMap(it -> INCLUDE.matcher(it).results())
+        .flatMap(it -> Include.in(it).stream())
+        .filter(Include::isPortable)
         .flatMap(
             include ->
                 Stream.of(Kind.values())
-                    .filter(
-                        it -> include.group(2).matches(it.headers) && (it == Kind.CMOCKA) != isCpp)
-                    .map(it -> new RowFramework(it, include.group(1))))
+                    .filter(it -> it.language == language && include.name().matches(it.headers))
+                    .map(it -> new RowFramework(it, spelling(include))))
         .collect(Collectors.groupingBy(it -> it, LinkedHashMap::new, Collectors.counting()))
         .entrySet()
         .stream()
         .max(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey)
         .orElse(NONE);
+  }
+
+  private static String spelling(Include include) {
+    return (include.isQuoted() ? "\"%s\"" : "<%s>").formatted(include.name());
   }
 
   /** Finds the word with which a build names one of its libraries. */

@@ -13,7 +13,8 @@ import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
 import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
-import org.farkas.library.engine.SystemStubs;
+import org.farkas.library.api.SystemStubs;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -262,7 +263,7 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
             .map(FakeFunction::name)
             .collect(Collectors.toSet());
     return new InstalledText(
-        false,
+        Language.C,
         includes,
         words ->
             InstalledText.part("heap.c")

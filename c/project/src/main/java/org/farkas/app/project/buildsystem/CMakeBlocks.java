@@ -149,7 +149,7 @@ record CMakeBlocks(Path root, Path folder, TestProgram test) {
     if (!test.standard().isEmpty()) {
       lines.add(
           "target_compile_features(%s PRIVATE %s_std_%s)"
-              .formatted(test.name(), test.isCpp() ? "cxx" : "c", test.standard()));
+              .formatted(test.name(), test.language().label().replace('+', 'x'), test.standard()));
     }
     lines.add("add_test(NAME %1$s COMMAND %1$s)".formatted(test.name()));
     return lines;

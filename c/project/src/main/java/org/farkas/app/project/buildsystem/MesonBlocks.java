@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -117,7 +118,7 @@ record MesonBlocks(Path root, Path folder, TestProgram test) {
     if (!dependencies.isEmpty()) {
       lines.add("    dependencies: %s,".formatted(dependencies));
     }
-    if (!test.isCpp() && !test.standard().isEmpty()) {
+    if (test.language() == Language.C && !test.standard().isEmpty()) {
       lines.add("    override_options: ['c_std=gnu%s'],".formatted(test.standard()));
     }
     lines.add(

@@ -22,8 +22,8 @@ public record TestProgram(
     String standard,
     List<Path> includeFolders,
     Optional<Pattern> framework) {
-  boolean isCpp() {
-    return Language.of(source) == Language.CPP;
+  Language language() {
+    return Language.of(source);
   }
 
   /** The comment that starts its block in a build file. */

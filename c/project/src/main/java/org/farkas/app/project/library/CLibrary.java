@@ -29,6 +29,7 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
+import org.farkas.library.api.SystemStubs;
 import org.farkas.library.api.TableSeeds;
 import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.Externals;
@@ -36,7 +37,6 @@ import org.farkas.library.engine.FaultSite;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
-import org.farkas.library.engine.SystemStubs;
 import org.farkas.library.text.InstalledText;
 import org.farkas.library.text.LibraryCalls;
 import org.farkas.library.text.RowSheet;
@@ -353,7 +353,7 @@ final class CLibrary extends OpenLibrary {
 
   @Override
   InstalledText installedText(UnaryOperator<Path> spelling) {
-    String helpers = "#include \"%s\"\n".formatted(InstalledText.headerName(false));
+    String helpers = "#include \"%s\"\n".formatted(InstalledText.headerName(language));
     return support(it -> it).installed(exposed.preamble(spelling, helpers) + externals.variables);
   }
 

@@ -248,7 +248,7 @@ final class CppLibrary extends OpenLibrary {
     return CppSupport.installed(
         api().cpp().orElseThrow(),
         Stream.concat(
-                Stream.of(Path.of(InstalledText.headerName(true))),
+                Stream.of(Path.of(InstalledText.headerName(language))),
                 headers().stream().map(spelling))
             .map("#include \"%s\"\n"::formatted)
             .collect(Collectors.joining()));

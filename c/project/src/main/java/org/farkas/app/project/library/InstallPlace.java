@@ -19,7 +19,8 @@ import org.jspecify.annotations.NullMarked;
  * @param includeFolders those of the library's build, with absolute paths
  */
 @NullMarked
-record InstallPlace(Path root, String stem, Path file, boolean isCpp, List<Path> includeFolders) {
+record InstallPlace(
+    Path root, String stem, Path file, Language language, List<Path> includeFolders) {
   private static final Pattern NAME =
       Pattern.compile("test_\\w+_rows\\.c(pp)?|farkas_rows\\.h(pp)?");
   private static final Pattern TESTS = Pattern.compile("(?i)(unit[-_]?)?tests?");
@@ -31,9 +32,8 @@ record InstallPlace(Path root, String stem, Path file, boolean isCpp, List<Path>
 
   /** The user may have moved the file. A new one goes to the test folder with the most code. */
   static InstallPlace of(OpenLibrary library, ProjectTexts texts) {
-    boolean isCpp = library.language == Language.CPP;
     String stem = library.unit.replaceFirst("_library(\\d*)$", "$1");
-    String name = "test_%s_rows.%s".formatted(stem, isCpp ? "cpp" : "c");
+    String name = InstalledText.fileName(stem, library.language);
     Path root = library.context.root();
     Path folder =
         ProjectFiles.subfolders(root).stream()
@@ -55,7 +55,7 @@ record InstallPlace(Path root, String stem, Path file, boolean isCpp, List<Path>
         root,
         stem,
         texts.files().filter(it -> it.endsWith(name)).findFirst().orElse(folder.resolve(name)),
-        isCpp,
+        library.language,
         library.own.getFirst().flags().original().stream()
             .filter(it -> it.startsWith("-I"))
             .map(it -> ProjectFiles.real(Path.of(it.substring(2))))
@@ -73,7 +73,7 @@ record InstallPlace(Path root, String stem, Path file, boolean isCpp, List<Path>
   }
 
   Path header() {
-    return file.resolveSibling(InstalledText.headerName(isCpp));
+    return file.resolveSibling(InstalledText.headerName(language));
   }
 
   /** The absolute path of its folder. */

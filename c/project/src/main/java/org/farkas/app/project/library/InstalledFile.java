@@ -18,12 +18,7 @@ import org.jspecify.annotations.NullMarked;
 record InstalledFile(InstalledText form, String name, String text) {
   /** A file without rows, after its start. */
   static InstalledFile empty(InstalledText form, String name, String start) {
-    String reset =
-        "static void %s(%s) { }\n".formatted(InstalledText.RESET, form.isCpp() ? "" : "void");
-    return new InstalledFile(
-        form,
-        name,
-        start + reset + (form.isCpp() ? "" : "\nint main(void)\n{\n    return rows_done();\n}\n"));
+    return new InstalledFile(form, name, start + form.withoutRows());
   }
 
   SuiteText suite() {
@@ -42,7 +37,7 @@ record InstalledFile(InstalledText form, String name, String text) {
         .sum();
   }
 
-  /** Those that the rows need, in their order. In C++, each helper is used as a whole. */
+  /** Those that the rows need, in their order. */
   private Stream<Piece> helpers(RowSheet sheet) {
     List<Piece> all = new SuiteText(Map.of(name, form.helpersFor(sheet))).support().toList();
     Set<String> words = sheet.words();
@@ -53,7 +48,9 @@ record InstalledFile(InstalledText form, String name, String text) {
       all.stream()
           .filter(
               it ->
-                  (form.isCpp() || words.contains(it.name()) || it.tokens().is(1, "include"))
+                  (!form.prunesHelpers()
+                          || words.contains(it.name())
+                          || it.tokens().is(1, "include"))
                       && used.add(it))
           .forEach(it -> it.tokens().texts().forEach(words::add));
     }
@@ -106,7 +103,7 @@ record InstalledFile(InstalledText form, String name, String text) {
                 .orElse(piece.text()));
       }
     }
-    return with(out + waiting + (form.isCpp() ? tests : ""));
+    return with(out + waiting + (form.hasMain() ? "" : tests));
   }
 
   private static String inserted(Piece piece, int token, String lines) {

@@ -25,6 +25,7 @@ import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.text.InstalledText;
 import org.farkas.replay.build.NativeBuild;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +132,7 @@ final class InstalledRuns {
             .pieces()
             .map(
                 it ->
-                    file.form().isCpp()
+                    !file.form().hasMain()
                             && suite.testOf(it).isPresent()
                             && new RowLines(it.text()).size() == 0
                         ? it.text().replaceAll("[^\\n]", "")
@@ -148,11 +149,14 @@ final class InstalledRuns {
       Map<Integer, BitSet> slots)
       throws IOException {
     Path work = context.newFolder();
-    boolean isCpp = file.form().isCpp();
     Files.writeString(
-        work.resolve(InstalledText.headerName(isCpp)), header, StandardCharsets.ISO_8859_1);
+        work.resolve(InstalledText.headerName(library.language)),
+        header,
+        StandardCharsets.ISO_8859_1);
     String start =
-        (instrumented && !isCpp ? LibraryTrial.CHECKED_HEAP : "")
+        (instrumented && !library.language.has(Language.Trait.CLASS_LIBRARY)
+                ? LibraryTrial.CHECKED_HEAP
+                : "")
             + (library.hasFolder()
                 ? "const char farkas_project[] = %s;\n"
                     .formatted(CharacterText.string(context.root() + "/"))

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.farkas.frontend.clang.HeaderDeclarations;
 import org.farkas.library.api.PlainTypes;
+import org.farkas.library.api.SystemStubs;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.InstalledLibraries;
 import org.farkas.library.engine.LibraryProgram;
-import org.farkas.library.engine.SystemStubs;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 

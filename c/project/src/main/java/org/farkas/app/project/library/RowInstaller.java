@@ -18,6 +18,7 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.committed.Backup;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.buildsystem.BuildBlock;
 import org.farkas.base.DebugLog;
@@ -211,31 +212,15 @@ final class RowInstaller {
     if (context.whole().cancelled()) {
       throw failure("the run was interrupted");
     }
-    Map<Path, Optional<byte[]>> before = new LinkedHashMap<>();
+    Backup backup = new Backup(files.keySet().stream().map(place.root()::resolve).toList());
     try {
       for (Map.Entry<Path, String> each : files.entrySet()) {
-        Path file = place.root().resolve(each.getKey());
-        Optional<byte[]> old =
-            Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
-        byte[] content = each.getValue().getBytes(StandardCharsets.ISO_8859_1);
-        if (old.isPresent()) {
-          OwnedFiles.rewrite(file, content);
-        } else {
-          Files.write(
-              Files.createDirectories(file.resolveSibling(""))
-                  .resolve(String.valueOf(file.getFileName())),
-              content);
-        }
-        before.put(file, old);
+        OwnedFiles.rewrite(
+            place.root().resolve(each.getKey()),
+            each.getValue().getBytes(StandardCharsets.ISO_8859_1));
       }
-    } catch (IOException e) {
-      for (Map.Entry<Path, Optional<byte[]>> each : before.entrySet()) {
-        if (each.getValue().isPresent()) {
-          Files.write(each.getKey(), each.getValue().get());
-        } else {
-          Files.delete(each.getKey());
-        }
-      }
+    } catch (IOException | DiagnosticException e) {
+      backup.restore();
       throw e;
     }
   }

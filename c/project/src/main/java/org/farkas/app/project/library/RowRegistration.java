@@ -32,6 +32,11 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
   private static final Pattern STANDARD =
       Pattern.compile("--?std=(?:c|gnu)(?:\\+\\+)?(\\w+)|-ansi");
 
+  private static final Map<String, String> CPP_YEARS =
+      Map.of(
+          "98", "11", "03", "11", "89", "11", "0x", "11", "1y", "14", "1z", "17", "2a", "20", "2b",
+          "23", "2c", "26");
+
   /**
    * The files to write, with one byte in each char.
    *
@@ -57,13 +62,10 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
             .filter(Matcher::matches)
             .map(it -> Objects.requireNonNullElse(it.group(1), "89"))
             .reduce("", (_, last) -> last);
-    if (!place.isCpp()) {
-      return given.matches("89|90") ? "99" : "";
-    }
-    return Map.of(
-            "98", "11", "03", "11", "89", "11", "0x", "11", "1y", "14", "1z", "17", "2a", "20",
-            "2b", "23", "2c", "26")
-        .getOrDefault(given, given);
+    return switch (place.language()) {
+      case C -> given.matches("89|90") ? "99" : "";
+      case CPP -> CPP_YEARS.getOrDefault(given, given);
+    };
   }
 
   private List<Path> includeFolders() {
@@ -89,7 +91,7 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
                     ProjectFiles.text(
                         place.root().resolve(place.header()), StandardCharsets.ISO_8859_1))
                 : texts.tests(),
-            place.isCpp());
+            place.language());
     BuildTarget target = context().sources().targets().apply(library.own.getFirst().source());
     TestProgram test =
         new TestProgram(
@@ -150,7 +152,7 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
         .filter(it -> it.matches("-[ID].+"))
         .forEach(words::add);
     if (!standard().isEmpty()) {
-      words.add((place.isCpp() ? "-std=gnu++" : "-std=gnu") + standard());
+      words.add("-std=gnu" + place.language().label().substring(1) + standard());
     }
     words.add(place.file().toString());
     library.files.stream()
@@ -164,7 +166,10 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
     return "check-%s-rows:\n\t%s %s\n\t./%s\n"
         .formatted(
             place.stem(),
-            place.isCpp() ? "$(CXX)" : "$(CC)",
+            switch (place.language()) {
+              case C -> "$(CC)";
+              case CPP -> "$(CXX)";
+            },
             words.stream().map(Shell::word).collect(Collectors.joining(" ")).replace("$", "$$"),
             place.program());
   }

@@ -1,4 +1,4 @@
-package org.farkas.library.engine;
+package org.farkas.library.api;
 
 import java.util.HashMap;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package org.farkas.app.jvm.install;
+package org.farkas.app.committed;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.farkas.app.committed.CommittedFolder;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.OwnedFiles;
 import org.farkas.base.ProjectFiles;
