@@ -41,24 +41,8 @@ class FunnelBenchmarkTest {
                 codeBase(folder, "bare", "{\"targets\": {\"total\": 5, \"covered\": 5}}", "exit 0"),
                 codeBase(folder, "slow", "{\"targ", "sleep 600")));
     Files.writeString(folder.resolve("field.json"), "[" + manifest + "]");
-    Files.writeString(
-        folder.resolve("launcher"),
-        "#!/bin/sh\n[ \"$1\" = generate ] || exit 0\ncp -R made-up farkas-out\n. ./end.sh\n");
-    run(folder, "chmod", "+x", "launcher");
 
-    String tables =
-        run(
-            folder,
-            CHECKOUT + "/benchmarks/benchmark",
-            "funnel",
-            "--folder=.",
-            "--manifest=field.json",
-            "--launcher=launcher",
-            "--name=test",
-            "--set=funnel1",
-            "--seconds=2");
-
-    assertThat(tables)
+    assertThat(measure(folder, "--seconds=2"))
         .contains(
             "| acme/good | 5 | 4 (80.0 %) | 60.0 % | 90.0 % | 3 |",
             "| fault: a.c:3 (30 targets) |",
@@ -72,6 +56,41 @@ class FunnelBenchmarkTest {
             "a mean of 60.0 % of the targets in those, and 15.0 % in all",
             "| uncalled function | no-argument | 2 | 2 | | | acme/good: e (struct s) |",
             "| discarded run | fault | 2 | | 24 | 60 | acme/good: a(1 \\| 2) (a.c:3) |");
+  }
+
+  @Test
+  void installedRowsAreComparedWithAllRowsAndWithTheSource(@TempDir Path folder) throws Exception {
+    String report =
+        """
+        {"targets": {"total": 200, "covered": 190},
+         "libraries": [{"installed": {"file": "tests/rows.c"}}],
+         "strength": [
+           {"kind": "installed", "targets": 100, "allTargets": 200, "killed": 12, "mutants": 50},
+           {"kind": "public", "targets": 150, "allTargets": 200, "killed": 40, "mutants": 50}]}
+        """;
+    String install = "mkdir tests; printf 'a\\n\\n%0250d\\n' 0 > tests/rows.c; seq 40 > lib.c";
+    Files.writeString(
+        folder.resolve("field.json"), "[" + codeBase(folder, "good", report, install) + "]");
+
+    assertThat(measure(folder, "--install"))
+        .contains("| acme/good | 4 | 10.0 % | 50.0 % | 75.0 % | 24.0 % | 80.0 % | 300 |");
+  }
+
+  private static String measure(Path folder, String option) throws Exception {
+    Files.writeString(
+        folder.resolve("launcher"),
+        "#!/bin/sh\n[ \"$1\" = generate ] || exit 0\ncp -R made-up farkas-out\n. ./end.sh\n");
+    run(folder, "chmod", "+x", "launcher");
+    return run(
+        folder,
+        CHECKOUT + "/benchmarks/benchmark",
+        "funnel",
+        "--folder=.",
+        "--manifest=field.json",
+        "--launcher=launcher",
+        "--name=test",
+        "--set=funnel1",
+        option);
   }
 
   /** Makes a working copy, and returns its entry for the manifest. */

@@ -144,10 +144,8 @@ char *after(char *text, unsigned char n) { return text ? text : text + n * 0; }
     deliver();
 
     assertThat(text("test_unit_library.c"))
-        .contains("for_NULL_area")
-        .containsPattern(
-            "counter_add\\(counter, ([1-9]\\d*)\\);\\s+expect_int\\(counter_total\\(counter\\),"
-                + " \\1\\)");
+        .contains("ROW(show_int(seal(NULL)), \"-2\");")
+        .containsPattern("show_counter\\(counter\\).*\"\\{total=[1-9]\\d*}\"");
     assertThat(text("test_unit.c"))
         .contains(
             "when_flash_write_returns_minus_1",

@@ -38,6 +38,9 @@ public final class Funnel implements Callable<Integer> {
   @Option(names = "--seconds", description = "the --total-budget")
   int seconds = 40;
 
+  @Option(names = "--install", description = "install rows, also for C++, and print their figures")
+  boolean install;
+
   @Option(names = "--launcher", description = "the version of Farkas to measure")
   Path launcher = Arguments.ROOT.resolve("farkas");
 
@@ -66,9 +69,13 @@ public final class Funnel implements Callable<Integer> {
       throw new IOException("--seconds must be at least 1");
     }
     List<CodeBase> bases = selected();
-    RunStore store = RunStore.of(folder, launcher, name, seconds, CUT, RunStore.Check.NONE, false);
+    RunStore.Check check = install ? RunStore.Check.ROWS : RunStore.Check.NONE;
+    RunStore store = RunStore.of(folder, launcher, name, seconds, CUT, check, false);
     if (!report) {
       measureMissing(bases, store);
+    }
+    if (install) {
+      RowTable.print(bases, store, System.out);
     }
     return FunnelTable.print(bases, store, System.out) ? 0 : 1;
   }
@@ -77,7 +84,7 @@ public final class Funnel implements Callable<Integer> {
     List<String> chosen = sets.isEmpty() && only.isEmpty() ? List.of("known") : sets;
     List<CodeBase> bases =
         Stream.of(new ObjectMapper().readValue(manifest.toFile(), CodeBase[].class))
-            .filter(base -> base.whole() && base.language().equals("c"))
+            .filter(base -> base.whole() && base.language().matches(install ? "c|cpp" : "c"))
             .filter(base -> chosen.isEmpty() || chosen.stream().anyMatch(base::isIn))
             .filter(base -> only.isEmpty() || only.stream().anyMatch(base.repository()::contains))
             .toList();

@@ -32,7 +32,9 @@ record RunStore(Path folder, Duration budget, Duration limit, Check check, boole
     /** Whether they pass. */
     PASSING("-quick"),
     /** Nothing; only the results of Farkas count. */
-    NONE("-funnel");
+    NONE("-funnel"),
+    /** The same, of a run that installs rows. */
+    ROWS("-rows");
 
     private final String suffix;
 

@@ -43,7 +43,7 @@ final class TestCounts {
   private static final Pattern HEXADECIMAL = Pattern.compile("0x[\\da-f]+");
   private static final Pattern SUITE = Pattern.compile("test_.*\\.(c|cpp)|.*Test\\.java");
   private static final Pattern CHECK =
-      Pattern.compile("expect_.*|(EXPECT|ASSERT)_.*|assert.*|verify.*");
+      Pattern.compile("expect_.*|(EXPECT|ASSERT)_.*|assert.*|verify.*|ROW");
   private static final Pattern WITHOUT_VALUE = Pattern.compile(".*(no_leaks|unchanged)");
   private static final Pattern OF_ZERO = Pattern.compile("(?i).*(?<!not|not_)(null|false)");
   private static final Pattern ZERO = Pattern.compile("0[.0uUlLfF]*|NULL|nullptr|null|false");

@@ -36,7 +36,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
 
     List<String> arguments =
         new ArrayList<>(List.of(".", "--total-budget", store.budget().toSeconds() + "s"));
-    if (base.language().equals("java")) {
+    if (base.language().equals("java") || store.check() == RunStore.Check.ROWS) {
       arguments.add("--install");
     }
     if (store.spark()) {
@@ -122,7 +122,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
   }
 
   private SuiteCoverage checkQuickly(CodeBase base, Path clone) throws IOException {
-    if (store.check() == RunStore.Check.NONE) {
+    if (store.check() != RunStore.Check.PASSING) {
       return new SuiteCoverage(Share.NONE, Share.NONE, List.of());
     }
     return base.language().equals("java")
