@@ -42,6 +42,9 @@ final class RowChoice {
 
   private static final double KILL_WEIGHT = 0.7;
 
+  /** Without a row for such a goal, a whole getter could be wrong. */
+  private static final double VIEW_WEIGHT = 10;
+
   private final Subject subject;
   private final RowCosts costs;
   private final BitSet reached = new BitSet();
@@ -185,7 +188,9 @@ final class RowChoice {
           candidate.onlyRepeatsView
               ? subject.isTarget(goal) && subject.isWanted(goal)
               : subject.isWanted(goal);
-      gain += counts && !reached.get(goal) ? 1 : 0;
+      if (counts && !reached.get(goal)) {
+        gain += subject.isOfView(goal) ? VIEW_WEIGHT : 1;
+      }
     }
     double effort = candidate.effort;
     for (Shared each : candidate.needs) {

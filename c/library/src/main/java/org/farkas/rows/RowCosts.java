@@ -58,6 +58,12 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
     int cost = steps.getFirst().quiet() ? FIXTURE : 0;
     for (Step each : own(steps)) {
       cost += STEP + distance(each) + width(each);
+      for (int i = 0; i < each.arguments().size(); i++) {
+        Argument argument = each.arguments().get(i);
+        if (signatures.get(each.operation()).parameters().get(i).isData(argument)) {
+          cost += vocabulary.rarity(argument.data());
+        }
+      }
     }
     return cost;
   }

@@ -82,10 +82,12 @@ public final class RowFinder {
     offerStarts(templates, lists, Math.max(LEAST_MILLIS, millis / 3));
     log("samples and fixtures", start);
     vary(variations, start + millis * 2 / 5);
+    graft(millis / 8);
     log("variations", start);
     addFound(found, Math.max(4 * LEAST_MILLIS, millis));
     int unpolished = shrink(Math.max(start + millis * 4 / 5, subject.nowMillis() + millis / 4));
     log("shrinking", start);
+    graft(millis / 12);
     vary(variations, start + millis * 9 / 10);
     shrink(Math.max(start + millis, subject.nowMillis() + millis / 10));
 
@@ -115,6 +117,17 @@ public final class RowFinder {
     Fixtures fixtures = new Fixtures(subject, costs, templates);
     List<Row> objects = fixtures.find(found, pool.rows(), millis / 3);
     objects.forEach(pool::pin);
+    // If no other row uses such a fixture, its call is better as a row of the usual body.
+    subject
+        .confirm(
+            objects.stream()
+                .filter(it -> it.calls().size() == 1)
+                .map(it -> it.steps().stream().map(Step::heard).toList())
+                .toList(),
+            millis / 10)
+        .stream()
+        .flatMap(Optional::stream)
+        .forEach(pool::pin);
     pool.offer(fixtures.uses(objects, found.stream().limit(MAX_TRANSPLANTED).toList()), millis / 4);
   }
 
@@ -132,6 +145,23 @@ public final class RowFinder {
       }
       long left = Math.max(end - subject.nowMillis(), LEAST_MILLIS / 10);
       idle = pool.offer(batch, left) > 0 ? 0 : idle + 1;
+    }
+  }
+
+  /** Mixes the rows that show parts of views, until they show no further part. */
+  private void graft(long millis) {
+    long end = subject.nowMillis() + millis;
+    Grafts grafts = new Grafts(subject.signatures(), random);
+    Set<Row> grafted = identitySet(List.of());
+    while (subject.nowMillis() < end) {
+      List<Row> rows =
+          pool.rows().stream()
+              .filter(it -> isReadable(it) && pool.goalsOf(it).stream().anyMatch(subject::isOfView))
+              .toList();
+      List<Row> fresh = rows.stream().filter(grafted::add).toList();
+      if (pool.offer(grafts.of(fresh, rows), end - subject.nowMillis()) == 0) {
+        return;
+      }
     }
   }
 

@@ -22,6 +22,9 @@ public interface Subject {
   /** Whether a goal is a part of the coverage, and not only something that a row should show. */
   boolean isTarget(int goal);
 
+  /** Whether a goal is that a part of a view has a value, or two different ones in a loop. */
+  boolean isOfView(int goal);
+
   /** Whether a view calls an operation. */
   boolean isInView(int operation);
 

@@ -25,9 +25,13 @@ public final class Vocabulary {
   private static final int MAX_KEYWORD = 2;
   private static final int ORDINARY_DIGITS = 4;
 
+  /** A pair of tokens is rare if less than one of so many samples has it. */
+  private static final int RARE_AMONG = 20;
+
   /** These costs count as so many characters for a reader. */
   private static final int UNKNOWN_PAIR = 9;
 
+  private static final int RARE_PAIR = 3;
   private static final int UNKNOWN_BINARY_PAIR = 2;
   private static final int UNKNOWN_WORD = 7;
   private static final int UNKNOWN_NUMBER = 5;
@@ -46,10 +50,14 @@ public final class Vocabulary {
 
   private final Set<String> keywords = new HashSet<>();
   private final Set<String> knownTokens = new HashSet<>();
-  private final Set<String> knownPairs = new HashSet<>();
+
+  /** For each pair of neighbouring tokens, the number of samples that have it. */
+  private final Map<String, Integer> knownPairs = new HashMap<>();
+
   private final Set<Long> knownNumbers;
   private final boolean hasSamples;
   private final Map<String, Integer> distances = new HashMap<>();
+  private final Map<String, Integer> rarities = new HashMap<>();
 
   public Vocabulary(
       Collection<String> inputs, Collection<String> literals, Collection<Long> numbers) {
@@ -73,7 +81,7 @@ public final class Vocabulary {
     for (String each : Stream.concat(samples.stream(), PLAIN_WORDS.stream()).toList()) {
       List<String> tokens = tokens(each);
       knownTokens.addAll(tokens);
-      knownPairs.addAll(pairs(tokens));
+      pairs(tokens).stream().distinct().forEach(it -> knownPairs.merge(it, 1, Integer::sum));
       tokens.stream().filter(it -> it.length() <= MAX_KEYWORD).forEach(all::add);
     }
     knownTokens.addAll(keywords);
@@ -156,6 +164,24 @@ public final class Vocabulary {
     return distances.computeIfAbsent(text, this::measure);
   }
 
+  /** What a text costs beyond its distance, for the pairs of tokens that only few samples have. */
+  int rarity(String text) {
+    if (samples.size() < RARE_AMONG) {
+      return 0;
+    } else if (rarities.size() > MAX_REMEMBERED) {
+      rarities.clear();
+    }
+    return rarities.computeIfAbsent(
+        text,
+        _ ->
+            RARE_PAIR
+                * (int)
+                    pairs(tokens(text)).stream()
+                        .distinct()
+                        .filter(it -> knownPairs.getOrDefault(it, 0) * RARE_AMONG < samples.size())
+                        .count());
+  }
+
   private int measure(String text) {
     if (text.isEmpty() || keywords.contains(text)) {
       return 0;
@@ -183,7 +209,7 @@ public final class Vocabulary {
       }
     }
     for (String each : pairs(tokens)) {
-      if (!knownPairs.contains(each)) {
+      if (!knownPairs.containsKey(each)) {
         distance +=
             hasSamples && each.chars().allMatch(Vocabulary::isPrintable)
                 ? UNKNOWN_PAIR

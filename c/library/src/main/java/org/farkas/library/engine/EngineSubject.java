@@ -107,6 +107,11 @@ final class EngineSubject implements Subject, Inspector {
   }
 
   @Override
+  public boolean isOfView(int goal) {
+    return goal >= request.slots() + NOTES / 2 && isWanted(goal);
+  }
+
+  @Override
   public boolean isInView(int operation) {
     return viewed.get(operation);
   }

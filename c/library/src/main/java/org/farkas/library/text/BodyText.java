@@ -52,8 +52,18 @@ final class BodyText {
 
   private final List<List<String>> closings = new ArrayList<>();
 
-  /** With {@code loops}, the number of the failing allocation is that of the loop's turn. */
-  BodyText(RowPrinter printer, Body body, boolean loops) {
+  /** Which of its values a body takes from outside. */
+  enum Opening {
+    /** The number of the failing allocation is that of a loop's turn. */
+    TURN,
+    /** Its rows give the values in which they differ. */
+    DIFFERENCES,
+    /** They also give its data, and a single row gives the numbers of its main call. */
+    INPUTS
+  }
+
+  BodyText(RowPrinter printer, Body body, Opening opening) {
+    boolean loops = opening == Opening.TURN;
     this.printer = printer;
     this.api = printer.api;
     this.body = body;
@@ -65,7 +75,7 @@ final class BodyText {
         names.replace(new Place(step.id(), 0), new ScenarioValue.Scalar("farkas_turn"));
       } else if (!loops) {
         IntStream.range(0, step.arguments().size())
-            .forEach(i -> addParameter(new Place(step.id(), i)));
+            .forEach(i -> addParameter(new Place(step.id(), i), opening));
       }
     }
     body.shows().stream()
@@ -101,12 +111,22 @@ final class BodyText {
         .get(place.part());
   }
 
-  private void addParameter(Place place) {
+  private void addParameter(Place place, Opening opening) {
     Argument first = argumentOf(body.sample(), place);
     Signature.Parameter kind =
         printer.signatures.get(steps.get(place.step()).operation()).parameters().get(place.part());
+    Step step = steps.get(place.step());
+    boolean isInput =
+        opening == Opening.INPUTS
+            && !step.quiet()
+            && step.times() == 1
+            && (kind.isData(first)
+                ? !first.data().isEmpty()
+                : body.rows().size() == 1
+                    && operation(place.step()).part(place.part()).role() != Role.CELL
+                    && step.equals(body.sample().key(printer.signatures)));
     if (!kind.takesFromRows(first)
-        || body.rows().stream().allMatch(it -> argumentOf(it, place).equals(first))) {
+        || (!isInput && body.rows().stream().allMatch(it -> argumentOf(it, place).equals(first)))) {
       return;
     }
     ApiParameter parameter = operation(place.step()).part(place.part());

@@ -17,6 +17,7 @@ public final class RowHelpers {
   private static final List<Map.Entry<String, String>> RARE =
       List.of(
           Map.entry("show_item", "show_item.c"),
+          Map.entry("show_char", "show_char.c"),
           Map.entry("show_chars", "show_chars.c"),
           Map.entry("show_name", "show_name.c"),
           Map.entry("SHOW_NAME", "name_list.c"),

@@ -37,6 +37,9 @@ public final class RowPrinter {
   /** A longer call gets a body even if no other row shares that. */
   private static final int MAX_INLINE = 130;
 
+  /** Rows that share more statements are easier to compare as calls of a body. */
+  private static final int MAX_INLINE_STATEMENTS = 2;
+
   /** A line of a body costs a reader about as much as so many characters in a row. */
   private static final int CHARACTERS_PER_LINE = 45;
 
@@ -55,6 +58,9 @@ public final class RowPrinter {
 
   private final Pieces pieces;
   private final Target target;
+
+  /** The operations of each fixture. */
+  private final List<List<Integer>> fixtures = new ArrayList<>();
 
   /** What rows are printed from. The paths of the samples are in the order of their indexes. */
   public record Source(
@@ -126,6 +132,7 @@ public final class RowPrinter {
         rows.stream()
             .filter(it -> it.turns().isEmpty())
             .collect(Collectors.groupingBy(Fixture::of, LinkedHashMap::new, Collectors.toList()));
+    byFixture.keySet().forEach(it -> it.map(RowPrinter::operationsOf).ifPresent(fixtures::add));
     List<Row> withoutFixture = new ArrayList<>();
     List<Map.Entry<Body, Optional<Fixture>>> bodies = new ArrayList<>();
     byFixture.forEach(
@@ -142,7 +149,9 @@ public final class RowPrinter {
     bodies.sort(Comparator.comparingInt(it -> -it.getKey().rows().size()));
     bodies.forEach(it -> write(it.getKey(), it.getValue(), source, add));
     for (Row loop : rows.stream().filter(it -> !it.turns().isEmpty()).toList()) {
-      BodyText text = new BodyText(this, Body.group(loop.turns(), signatures).getFirst(), true);
+      BodyText text =
+          new BodyText(
+              this, Body.group(loop.turns(), signatures).getFirst(), BodyText.Opening.TURN);
       add.accept(
           loop,
           "EACH_FAILED_ALLOCATION(%s())"
@@ -161,14 +170,19 @@ public final class RowPrinter {
 
   private void write(
       Body body, Optional<Fixture> fixture, Source source, BiConsumer<Row, String> add) {
-    BodyText text = new BodyText(this, body, false);
+    BodyText text =
+        new BodyText(
+            this,
+            body,
+            target.isInstalled ? BodyText.Opening.INPUTS : BodyText.Opening.DIFFERENCES);
     int first = fixture.map(it -> it.steps().size()).orElse(0);
     List<String> statements = text.after(first);
     List<String> inline = new ArrayList<>();
     for (Row each :
         body.rows()
             .subList(0, fixture.isPresent() || statements.size() == 1 ? body.rows().size() : 0)) {
-      inline(new BodyText(this, Body.of(each, signatures), false), fixture).ifPresent(inline::add);
+      inline(new BodyText(this, Body.of(each, signatures), BodyText.Opening.DIFFERENCES), fixture)
+          .ifPresent(inline::add);
     }
     int asCalls =
         CHARACTERS_PER_LINE * (statements.size() + 4)
@@ -176,6 +190,7 @@ public final class RowPrinter {
                 .mapToInt(it -> CHARACTERS_PER_LINE / 2 + text.argumentsOf(it).length())
                 .sum();
     if (inline.size() == body.rows().size()
+        && (statements.size() <= MAX_INLINE_STATEMENTS || inline.size() == 1)
         && inline.stream().mapToInt(String::length).sum() <= asCalls) {
       IntStream.range(0, inline.size()).forEach(i -> add.accept(body.rows().get(i), inline.get(i)));
       return;
@@ -243,6 +258,17 @@ public final class RowPrinter {
         .anyMatch(it -> it.name().equals(callback) && it.kind() == FakeFunction.Kind.RECORD);
   }
 
+  /** Whether another fixture makes the same object, and then fills it. */
+  private boolean isNew(Fixture fixture) {
+    int size = fixture.steps().size();
+    return fixtures.stream()
+        .anyMatch(it -> it.size() > size && it.subList(0, size).equals(operationsOf(fixture)));
+  }
+
+  private static List<Integer> operationsOf(Fixture fixture) {
+    return fixture.steps().stream().map(Step::operation).toList();
+  }
+
   private String macro(Fixture fixture, BodyText user) {
     Optional<String> view = user.watchedView();
     boolean logs = fixture.steps().stream().anyMatch(this::mayLog);
@@ -251,7 +277,8 @@ public final class RowPrinter {
     List<String> statements = user.statements(0, fixture.steps().size(), () -> middle);
     return pieces.named(
         statements,
-        "WITH_" + user.watchedName().replaceFirst("^the_", "").toUpperCase(Locale.ROOT),
+        (isNew(fixture) ? "WITH_NEW_" : "WITH_")
+            + user.watchedName().replaceFirst("^the_", "").toUpperCase(Locale.ROOT),
         name ->
             new RowSheet.Piece(
                 name,

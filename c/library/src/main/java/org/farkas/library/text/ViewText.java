@@ -59,6 +59,8 @@ final class ViewText {
   private String number(Form form, String value) {
     if (form.type().isBool()) {
       return "show_bool(%s)".formatted(value);
+    } else if (form.type().isChar()) {
+      return "show_char(%s)".formatted(value);
     }
     boolean isEnumeration = form.type() instanceof CType.Enumeration;
     String type = isEnumeration ? api.declare(form.type(), "") : "long";
@@ -143,7 +145,11 @@ final class ViewText {
                     + api.declare(view.type(), "*it");
     return pieces.named(
         index,
-        "show_" + Identifiers.ofObject(type) + variant,
+        "show_"
+            + (RowHelpers.defines("show_" + Identifiers.ofObject(type))
+                ? Identifiers.ofType(type)
+                : Identifiers.ofObject(type))
+            + variant,
         name -> pieces.function(name, parameter, statements(index)));
   }
 

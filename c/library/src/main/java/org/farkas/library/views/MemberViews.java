@@ -31,6 +31,7 @@ public final class MemberViews {
   private static final int FEW_MEMBERS = 6;
 
   private static final Pattern COUNT = Pattern.compile("(?i)len|length|size|count");
+  private static final Pattern VALID = Pattern.compile("(?i)(is_?)?(ok|valid|success|found)");
   private static final Pattern END = Pattern.compile("(?i).*(end|after_?last|limit)");
 
   /** Such a member or getter leads back to an object that the view has come from. */
@@ -131,14 +132,32 @@ public final class MemberViews {
                       .labelled(simple(it.member().orElseThrow()))
                   : it);
       known.put(
-          key, views.add(new Views.View(type, operation.result().type(), true, variant, parts)));
+          key,
+          views.add(
+              new Views.View(type, operation.result().type(), true, variant, guarded(parts))));
     }
     return known.getOrDefault(key, Form.NONE);
+  }
+
+  /** Beside a flag that tells whether a result is valid, its value means nothing without it. */
+  private static List<ViewPart> guarded(List<ViewPart> parts) {
+    Optional<ViewPart> flag =
+        parts.stream()
+            .filter(
+                it -> it.form().kind() == Form.Kind.NUMBER && VALID.matcher(it.label()).matches())
+            .findFirst();
+    if (flag.isEmpty() || parts.size() != 2) {
+      return parts;
+    }
+    ViewPart value = parts.get(1 - parts.indexOf(flag.get()));
+    return new ArrayList<>(
+        List.of(flag.get(), ViewPart.around(ViewPart.Kind.IF, 0, List.of(flag.get(), value))));
   }
 
   /** Whether the member of a union that a view shows is a pointer which a caller could free. */
   boolean mayOwn(int view) {
     return views.get(view).parts().stream()
+        .flatMap(ViewPart::singles)
         .flatMap(it -> it.member().stream())
         .anyMatch(
             it ->

@@ -85,7 +85,12 @@ static inline void note_detail(uint64_t subject) {
 }
 
 static inline int goal_of_note(long subject, int operation) {
-  return library.slot_count + mix(subject * 4099 + operation) % NOTES;
+  return library.slot_count + mix(subject * 4099 + operation) % (NOTES / 2);
+}
+
+/* The notes of views have the second half of the numbers. */
+static inline int goal_of_view(long subject, int owner) {
+  return goal_of_note(subject, owner) + NOTES / 2;
 }
 
 #endif

@@ -19,7 +19,6 @@ enum {
   MAX_ROUNDS = 2000, /* A longer loop makes its view unusable. */
   MAX_VISITED = 128,
   MAX_COMPARED_PARTS = 32,
-  VIEW_NOTES = 200, /* The notes of a getter in a view have numbers from here on. */
   MAX_SHOWN_BYTES = 1 << 20,
   OUTPUT_BYTES = 256, /* ViewPart.java has the same size. */
   NUMBER_BYTES = 32,
@@ -378,16 +377,16 @@ static void finish_reading(const struct part *part, struct reading *reading) {
   }
 }
 
-/* Some row should show a value of each part, and one that differs from that of the first round. */
+/* Some row should show a value of each part, and a loop should show two that differ. */
 static void note_value(const struct part *part, struct scope *scope, uint64_t sum, int has_value) {
   uint64_t *first = &scope->firsts[(uintptr_t)part / sizeof *part % MAX_COMPARED_PARTS];
   int is_getter = part->kind == PART_GETTER;
   int owner = is_getter ? part->operation : -1 - (scope->view - views);
-  if (scope->index == 0) {
-    *first = sum;
+  if (scope->index == 0 || *first == 0) {
+    *first = has_value ? 2 * sum + 1 : 0;
   }
   if (has_value && (is_getter ? library.operations[owner].wanted : feedback.notes_wanted)) {
-    hit(goal_of_note(part->offset << 8 | (VIEW_NOTES + (*first != sum)), owner));
+    hit(goal_of_view(part->offset << 8 | (*first != 2 * sum + 1), owner));
   }
 }
 

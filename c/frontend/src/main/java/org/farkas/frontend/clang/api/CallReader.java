@@ -4,6 +4,7 @@ import static org.bytedeco.llvm.global.clang.CXAvailability_NotAvailable;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXRefQualifier_RValue;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
@@ -135,13 +136,22 @@ record CallReader(TranslationUnit unit, ValueReader values) {
                 it,
                 parameters,
                 result,
-                place.overloads().size() > 1 || Cursors.name(function).startsWith("operator"),
+                place.overloads().stream().filter(other -> mayTake(other, arguments.size())).count()
+                        > 1
+                    || Cursors.name(function).startsWith("operator"),
                 isConstant
                     && place.overloads().stream()
                         .anyMatch(
                             other ->
                                 clang_CXXMethod_isConst(other) == 0
                                     && CppTypes.parameters(other).size() == count)));
+  }
+
+  /** Whether a call with so many arguments may mean a function. */
+  private static boolean mayTake(CXCursor function, int arguments) {
+    return function.kind() == CXCursor_FunctionTemplate
+        || clang_isFunctionTypeVariadic(CppTypes.of(function)) != 0
+        || CppTypes.parameters(function).size() >= arguments;
   }
 
   private static Optional<CallForm> form(
