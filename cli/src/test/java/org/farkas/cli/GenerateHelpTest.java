@@ -103,7 +103,7 @@ class GenerateHelpTest extends CommandLineFixture {
             "--wrap C/C++ ",
             "--calls=N C ",
             "--private-access C++ ",
-            "--install Java ",
+            "--install all ",
             "--force all ");
     assertThat(help("list")).contains("(Java) List only this class");
   }

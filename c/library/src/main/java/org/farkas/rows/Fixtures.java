@@ -211,7 +211,12 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
       if (own.stream().map(Probe::textHash).distinct().count() > ELEMENTS) {
         Draft last = possible.get(i).getLast();
         long growth = own.getLast().textSize() - own.get(1).textSize();
-        rated.putIfAbsent(Math.min(growth, GOOD_TEXT / 8) - costs.of(last.steps) / 40.0, last);
+        List<Argument> given = last.steps.getLast().arguments();
+        // Equal elements hide mistakes in their order.
+        boolean repeats =
+            given.size() > 1 && given.equals(possible.get(i).get(1).steps.getLast().arguments());
+        rated.putIfAbsent(
+            (repeats ? 0 : Math.min(growth, GOOD_TEXT / 8)) - costs.of(last.steps) / 40.0, last);
       }
     }
     return flawless(rated.values().stream().limit(8).toList(), millis).stream().findFirst();

@@ -55,10 +55,11 @@ public final class RowFinder {
   /**
    * The chosen rows.
    *
-   * @param readable those of them that are worth installing, the best ones first
+   * @param readable those of them that a person can follow, the best ones first
+   * @param worthy those of these that add enough for their lines in a new file
    * @param unpolished how many the time was too short to shrink
    */
-  public record Result(List<Row> all, List<Row> readable, int unpolished) {}
+  public record Result(List<Row> all, List<Row> readable, List<Row> worthy, int unpolished) {}
 
   public RowFinder(Subject subject, Vocabulary vocabulary, long seed) {
     this.subject = subject;
@@ -326,6 +327,7 @@ public final class RowFinder {
     Set<Row> stable = identitySet(chosen);
     return new Result(
         new AllocationLoops(subject).of(chosen, Math.max(LEAST_MILLIS / 3, millis / 8)),
+        rowsOf(picks).stream().filter(stable::contains).toList(),
         picks.stream()
             .filter(it -> it.worth() >= LEAST_WORTH && stable.contains(it.row()))
             .map(RowChoice.Pick::row)

@@ -86,13 +86,15 @@ class ManualTest {
   }
 
   @Test
-  void theFirstCommandWritesTheTestThatTheReadmeShows() throws Exception {
+  void theReadmeShowsRealRows() throws Exception {
     Block shown = ManualPage.read("README.md").blocks().getFirst();
 
-    assertThat(shareFirstRun().status()).isZero();
+    assertThat(run("cd examples/kiln && farkas generate . --deterministic --install").status())
+        .isZero();
 
-    assertThat(shown.text()).startsWith("static void test_");
-    assertThat(run("cat farkas-out/tests/test_*.c").output()).contains(shown.text());
+    assertThat(shown.text()).startsWith("ROW(");
+    assertThat(run("cat examples/kiln/tests/test_kiln_rows.c").output().replaceAll("\\s+", " "))
+        .contains(shown.text().lines().map(it -> it.replaceAll("\\s+", " ")).toList());
   }
 
   @Test

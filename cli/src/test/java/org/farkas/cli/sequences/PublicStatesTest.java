@@ -48,8 +48,10 @@ int list_add(struct list *l, int key), list_oldest(const struct list *l);
   void aLongListIsBuiltByCalls() throws Exception {
     list();
     assertThat(run("--strengthen=off", "--deterministic")).as(said()).isZero();
-    assertThat(text("farkas-out/tests/test_list_library.c"))
-        .contains("list_init(&list);", "list_add(&list, 31337", "list_clear(&list);")
+    assertThat(
+            text("farkas-out/tests/test_list_library.c")
+                + text("farkas-out/tests/test_list_library.h"))
+        .contains("list_init(&list);", "31337", "list_clear(&list);")
         .doesNotContain(".size = ", ".head = ");
     assertThat(said()).doesNotContain("Faults found");
     assertThat(shell("make -C farkas-out/tests test")).isZero();

@@ -168,7 +168,10 @@ public final class LibraryProgram {
         (symbol, stub) -> {
           if (stub.equals(Externals.UNEXPECTED)
               || (SystemStubs.isStub(stub) && !hasStub.test(stub))) {
-            refused.add(symbol);
+            // The run-time has its own wrapper for some functions that a committed suite replaces.
+            if (!EngineRuntime.INTERCEPTED.contains(symbol)) {
+              refused.add(symbol);
+            }
           } else if (mainFile.equals("engine")
               && SystemStubs.isStub(stub)
               && !SystemStubs.opensFiles(stub)) {

@@ -139,6 +139,7 @@ public final class LibrarySearch {
    * @param wanted the slots that need tests
    * @param mutants those that need tests
    * @param needsTest whether a function needs tests that show each of its outputs
+   * @param mayBeInView whether views may call a function
    * @param seeds may lack arguments, and the calls that make their objects
    */
   public record Request(
@@ -147,19 +148,53 @@ public final class LibrarySearch {
       BitSet wanted,
       BitSet mutants,
       Predicate<String> needsTest,
+      Predicate<String> mayBeInView,
       Material material,
       List<Scenario> seeds,
       Surroundings surroundings,
       boolean compares) {
     public Request with(Limits other) {
       return new Request(
-          other, slots, wanted, mutants, needsTest, material, seeds, surroundings, compares);
+          other,
+          slots,
+          wanted,
+          mutants,
+          needsTest,
+          mayBeInView,
+          material,
+          seeds,
+          surroundings,
+          compares);
+    }
+
+    /** Rows then call some getters themselves, so that a difference shows which one has changed. */
+    public Request withoutViewsOf(Predicate<String> functions) {
+      return new Request(
+          limits,
+          slots,
+          wanted,
+          mutants,
+          needsTest,
+          functions.negate(),
+          material,
+          seeds,
+          surroundings,
+          compares);
     }
 
     /** The same for a program with two versions, which returns the tests on which they differ. */
     public Request comparing(int allSlots, BitSet changed) {
       return new Request(
-          limits, allSlots, changed, mutants, needsTest, material, seeds, surroundings, true);
+          limits,
+          allSlots,
+          changed,
+          mutants,
+          needsTest,
+          mayBeInView,
+          material,
+          seeds,
+          surroundings,
+          true);
     }
   }
 

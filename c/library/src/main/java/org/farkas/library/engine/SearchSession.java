@@ -19,6 +19,7 @@ import org.farkas.library.api.LibraryApi;
 import org.farkas.library.engine.EngineProtocol.Question;
 import org.farkas.library.text.NamedSteps;
 import org.farkas.library.text.RowPrinter;
+import org.farkas.library.views.Getters;
 import org.farkas.library.views.MemberViews;
 import org.farkas.library.views.ViewLearner;
 import org.farkas.rows.Place;
@@ -96,13 +97,12 @@ final class SearchSession {
         .learn(
             found,
             vocabulary.samples(),
-            pure,
-            learnt.destructors(),
+            new Getters.Learnt(pure, learnt.destructors(), request.mayBeInView()),
             Math.max(LEAST_VIEW_MILLIS, millis / 3));
     DebugLog.log("the views are learnt after %d ms", subject.nowMillis() - start);
     RowFinder.Result rows =
         request.compares()
-            ? new RowFinder.Result(differences(), List.of(), 0)
+            ? new RowFinder.Result(differences(), List.of(), List.of(), 0)
             : new RowFinder(subject, vocabulary, limits.seed())
                 .find(
                     found,

@@ -27,16 +27,6 @@ public record InstalledText(
   /** The header calls a function of this name before each row. */
   public static final String RESET = "row_reset";
 
-  private static final String HEAD =
-      """
-      /*
-       * Tests of %s, written by Farkas. Each row makes calls, and records what they show today.
-       * A value with a label is left out if it is zero or empty. You may edit this file.
-       * To add a row, write "?" as its result. 'farkas generate . --install' fills that in,
-       * and with --accept it rewrites the results that have changed.
-       */
-      """;
-
   static String part(String file) {
     return Resources.text(InstalledText.class, "installed/" + file);
   }
@@ -102,16 +92,11 @@ public record InstalledText(
         warnings.stream()
             .map("#pragma GCC diagnostic ignored \"-W%s\"\n"::formatted)
             .collect(Collectors.joining());
-    return HEAD.formatted(library)
+    return part("head.c").replace("LIBRARY", library)
         + (warnings.isEmpty()
             ? ""
             : "#ifdef __GNUC__\n"
-                + (warnings.size() > 1 || !warnings.contains("deprecated-declarations")
-                    ? "#pragma GCC diagnostic ignored \"-Wpragmas\"\n"
-                        + "#ifdef __clang__\n"
-                        + "#pragma GCC diagnostic ignored \"-Wunknown-warning-option\"\n"
-                        + "#endif\n"
-                    : "")
+                + (warnings.equals(Set.of("deprecated-declarations")) ? "" : part("pragmas.h"))
                 + pragmas
                 + "#endif\n")
         + includes

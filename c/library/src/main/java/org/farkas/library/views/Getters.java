@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The calls that may show something of the objects of one type, each in several forms. */
 @NullMarked
-final class Getters {
+public final class Getters {
   private static final int MAX_FLAGS = 10;
 
   /** Without a count, a view asks for so many indexes, or so many opaque pointers. */
@@ -52,8 +53,14 @@ final class Getters {
   final List<List<ViewPart>> indexed = new ArrayList<>();
   final List<List<ViewPart>> keyed = new ArrayList<>();
 
-  /** What a search has found out about the operations, by their indexes. */
-  record Learnt(Set<Integer> pure, List<Integer> destructors) {}
+  /**
+   * What a search has found out about the operations, by their indexes.
+   *
+   * @param pure those that change nothing
+   * @param destructors those that release their only argument
+   * @param mayCall whether a view may call the function with a name
+   */
+  public record Learnt(Set<Integer> pure, List<Integer> destructors, Predicate<String> mayCall) {}
 
   Getters(LibraryApi api, MemberViews members, Learnt learnt, int type) {
     this.api = api;
@@ -101,6 +108,7 @@ final class Getters {
     ApiOperation operation = api.operations().get(index);
     int subject = subjectOf(operation);
     if (subject < 0
+        || !learnt.mayCall.test(operation.name())
         || operation.setsUp()
         || operation.isVariadic()
         || (operation.purpose() != Purpose.CALL && operation.purpose() != Purpose.VIEW)

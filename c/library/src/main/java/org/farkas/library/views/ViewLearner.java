@@ -101,20 +101,11 @@ public final class ViewLearner {
     this.subject = subject;
   }
 
-  /**
-   * Completes the views, and tells them to the inspector.
-   *
-   * @param pure the operations whose calls have changed nothing
-   * @param destructors those that release their only argument
-   */
+  /** Completes the views, and tells them to the inspector. */
   public void learn(
-      List<RowFinder.Found> found,
-      List<String> samples,
-      Set<Integer> pure,
-      List<Integer> destructors,
-      long millis) {
+      List<RowFinder.Found> found, List<String> samples, Getters.Learnt learnt, long millis) {
     end = subject.nowMillis() + millis;
-    probes = new ViewProbes(subject, pure).of(found, samples, millis / 4);
+    probes = new ViewProbes(subject, learnt.pure()).of(found, samples, millis / 4);
     SortedMap<Integer, Getters> getters = new TreeMap<>();
     for (int type = 0; type < api.types().size(); type++) {
       int view = views.ofType(type);
@@ -123,7 +114,7 @@ public final class ViewLearner {
       if (view == Form.NONE || !views.standardText(view).isEmpty()) {
         continue;
       }
-      Getters own = new Getters(api, members, new Getters.Learnt(pure, destructors), type);
+      Getters own = new Getters(api, members, learnt, type);
       if (isStandard) {
         views.get(view).parts().addAll(own.ofStandardType());
       } else if (probes.containsKey(type)) {

@@ -80,7 +80,7 @@ void update_objects(struct step *step, word result, int failed, int freed) {
     } else if (parameter->role == VARIABLE) {
       shows = *object->variable != 0;
     }
-    if (shows && !failed) {
+    if (shows && !failed && !step->quiet) {
       farkas_note(step->operation << 8 | k);
     }
   }

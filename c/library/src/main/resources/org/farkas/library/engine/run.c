@@ -180,7 +180,7 @@ static void run_step(struct step *step) {
   if (!failed) {
     measure_outputs(step, pool.objects + old_objects);
   }
-  if (!failed && !lacks_object(step)) {
+  if (!failed && !lacks_object(step) && !step->quiet) {
     farkas_note(step->operation << 8 | (RESULT + effects[run.step].has_result));
   }
   if (prints && !thrown) {

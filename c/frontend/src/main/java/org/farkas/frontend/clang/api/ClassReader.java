@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,6 +102,13 @@ final class ClassReader {
               .filter(it -> !isCopying(it) || ValueReader.spelled(CppTypes.owner(it)).equals(name))
               .toList();
         });
+  }
+
+  /** What its constant iterators give, if it has some. */
+  Optional<CXType> elementOf(CXType type) {
+    return probes.anyType(
+        "decltype(*static_cast<const %s *>(nullptr)->begin())"
+            .formatted(ValueReader.spelled(type)));
   }
 
   /** Its public bases, the nearest first. */

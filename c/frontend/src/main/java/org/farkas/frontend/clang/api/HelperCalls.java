@@ -125,7 +125,7 @@ record HelperCalls(
   }
 
   /** Only a walk from {@code begin} shows what a method such as {@code end} returns. */
-  void addRange(Call method) {
+  void addRange(Call method, Optional<CXType> owner) {
     if (method.form() instanceof CallForm.Method(String end)
         && end.matches("c?r?end")
         && method.parameters().size() == 1) {
@@ -138,7 +138,41 @@ record HelperCalls(
               ValueReader.number("", DISTANCE),
               method.overloaded(),
               method.hasMutableTwin()));
+      if (end.equals("end")) {
+        owner.ifPresent(it -> addElements(method, it));
+      }
     }
+  }
+
+  /**
+   * A view walks a range that has no getter with an index. The order of a hash table may change.
+   */
+  private void addElements(Call end, CXType owner) {
+    String type = ValueReader.spelled(owner);
+    if (!end.parameters()
+            .getFirst()
+            .equals(values.object(Call.RECEIVER, owner, Passing.REFERENCE, true))
+        || type.matches("(?i)[^<]*(hash|unordered).*")
+        || members.functions(owner).stream()
+            .map(Cursors::name)
+            .anyMatch(it -> it.matches("at|operator\\[]"))) {
+      return;
+    }
+    members
+        .elementOf(owner)
+        .map(values::result)
+        .filter(it -> !it.equals(Value.NOTHING))
+        .ifPresent(
+            it ->
+                calls.add(
+                    new Call(
+                        end.name().replaceFirst("end$", "item"),
+                        Kind.VIEW,
+                        new CallForm.Template("*std::next($0.begin(), $1)"),
+                        List.of(end.parameters().getFirst(), ValueReader.number("index", DISTANCE)),
+                        it,
+                        false,
+                        false)));
   }
 
   private boolean isKindOf(String type, String base) {

@@ -178,7 +178,7 @@ public final class InterfaceReader {
       for (Call each : reader.of(function, new CallReader.Place(owner, overloads))) {
         calls.add(each);
         helpers.addStore(each, CppTypes.result(function));
-        helpers.addRange(each);
+        helpers.addRange(each, owner);
       }
       return;
     }

@@ -91,9 +91,12 @@ final class TemplateProbes {
 
   /** The class that a name stands for, if it is valid. */
   Optional<CXType> type(String name) {
+    return anyType(name).filter(it -> it.kind() == CXType_Record);
+  }
+
+  Optional<CXType> anyType(String name) {
     return ask(name, () -> "using % = " + name + ";")
-        .map(it -> clang_getCanonicalType(clang_getTypedefDeclUnderlyingType(it.cursor())))
-        .filter(it -> it.kind() == CXType_Record);
+        .map(it -> clang_getCanonicalType(clang_getTypedefDeclUnderlyingType(it.cursor())));
   }
 
   /** Using-declarations for the constructors and for some methods of an instance. */

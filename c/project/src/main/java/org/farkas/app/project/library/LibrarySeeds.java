@@ -100,6 +100,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
         wanted,
         mutants,
         needsTest,
+        _ -> true,
         new LibrarySearch.Material(
             Stream.concat(own.strings.stream(), library.examples().strings.stream())
                 .filter(it -> !it.isEmpty() && it.length() <= MAX_WORD)

@@ -190,12 +190,14 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
   Suspects search(Request request) throws IOException {
     LibrarySeeds seeds = new LibrarySeeds(old, texts);
     LibrarySearch.Request search =
-        seeds.request(
-            seeds.slotsOf(_ -> true),
-            new BitSet(),
-            request.affected(),
-            request.committed().stream(),
-            request.millis());
+        seeds
+            .request(
+                seeds.slotsOf(_ -> true),
+                new BitSet(),
+                request.affected(),
+                request.committed().stream(),
+                request.millis())
+            .withoutViewsOf(request.affected());
     boolean together = fitOneProgram(request);
     if (together) {
       LibrarySeeds others = new LibrarySeeds(current, texts);

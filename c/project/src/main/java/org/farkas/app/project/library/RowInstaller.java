@@ -345,7 +345,10 @@ final class RowInstaller {
     return file.with(rows.expecting(rewritten));
   }
 
-  /** Adds the rows that reach new slots of some functions, or that first call one of them. */
+  /**
+   * Adds the rows that first call some functions, or that reach or kill something in their new
+   * slots.
+   */
   private InstalledFile withRowsFor(
       Predicate<String> functions, InstalledFile old, BitSet covered, int room) throws IOException {
     BitSet open = seeds.slotsOf(functions);
@@ -361,11 +364,13 @@ final class RowInstaller {
       return old;
     }
 
-    Offer offer = source.rowsFor((BitSet) open.clone(), Set.copyOf(uncalled)::contains);
+    BitSet wanted = (BitSet) open.clone();
+    Offer offer = source.rowsFor(wanted, Set.copyOf(uncalled)::contains);
     List<Row> rows = new ArrayList<>();
     for (Row each : offer.rows) {
       if (uncalled.remove(offer.source.functionOf(each))
-          || each.probe().goals().stream().anyMatch(open::get)) {
+          || each.probe().goals().stream()
+              .anyMatch(each.kills().isEmpty() ? open::get : wanted::get)) {
         rows.add(each);
         each.probe().goals().stream().forEach(open::clear);
       }

@@ -52,11 +52,12 @@ final class RowOffers implements RowInstaller.Source {
 
   /** Takes what a search for all slots has found, and those of its rows that have passed. */
   void take(LibrarySearch.Result found, RowSheet passed) {
-    RowInstaller.Offer offer = offer(found, passed, true);
+    RowInstaller.Offer offer = offer(found, found.rows().worthy(), passed, true);
     whole = Optional.of(whole.filter(it -> it.rows().size() >= offer.rows().size()).orElse(offer));
   }
 
-  private RowInstaller.Offer offer(LibrarySearch.Result found, RowSheet passed, boolean hasKills) {
+  private RowInstaller.Offer offer(
+      LibrarySearch.Result found, List<Row> rows, RowSheet passed, boolean hasKills) {
     Set<List<Step>> stable =
         passed
             .entries()
@@ -65,18 +66,18 @@ final class RowOffers implements RowInstaller.Source {
             .collect(Collectors.toSet());
     return new RowInstaller.Offer(
         found.source(),
-        installable(found).stream().filter(it -> stable.contains(it.steps())).toList(),
+        installable(rows).stream().filter(it -> stable.contains(it.steps())).toList(),
         hasKills);
   }
 
   /** An installed test reads no file of the project, and is linked with nothing but the library. */
-  private List<Row> installable(LibrarySearch.Result found) {
+  private List<Row> installable(List<Row> rows) {
     Set<ApiOperation.Purpose> refused =
         Set.of(
             ApiOperation.Purpose.FIXTURE,
             ApiOperation.Purpose.PROGRAM,
             ApiOperation.Purpose.FAIL_ALLOCATION);
-    return found.rows().readable().stream()
+    return rows.stream()
         .filter(row -> !row.shows().isEmpty())
         .filter(
             row ->
@@ -95,7 +96,8 @@ final class RowOffers implements RowInstaller.Source {
 
   @Override
   public RowInstaller.Offer rowsFor(BitSet slots, Predicate<String> functions) throws IOException {
-    if (whole.isPresent() && slots.equals(seeds.slotsOf(_ -> true))) {
+    boolean isWhole = slots.equals(seeds.slotsOf(_ -> true));
+    if (whole.isPresent() && isWhole) {
       return whole.get();
     }
     long time = millis.getAsLong();
@@ -105,10 +107,11 @@ final class RowOffers implements RowInstaller.Source {
             library.engine(),
             library.api(),
             seeds.request(slots, mutants.unreached(), functions, stored.get(), time));
+    List<Row> rows = isWhole ? found.rows().worthy() : found.rows().readable();
     RowSheet sheet =
         NewRows.print(
-            found.source(), installable(found), SuiteText.EMPTY, false, library.checksLeaks());
+            found.source(), installable(rows), SuiteText.EMPTY, false, library.checksLeaks());
     return offer(
-        found, sheet.tables().isEmpty() ? sheet : trial.get().deliver(sheet).sheet(), false);
+        found, rows, sheet.tables().isEmpty() ? sheet : trial.get().deliver(sheet).sheet(), false);
   }
 }
