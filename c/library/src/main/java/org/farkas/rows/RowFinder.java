@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.jspecify.annotations.NullMarked;
 
@@ -37,6 +38,9 @@ public final class RowFinder {
 
   /** A row that adds less for each line stays in the output folder. */
   private static final double LEAST_WORTH = 0.3;
+
+  /** A row that adds so much for each line is nearly sure to be installed. */
+  private static final double GREAT_WORTH = 1;
 
   private static final int EXTRA_KILLERS = 60;
 
@@ -260,25 +264,67 @@ public final class RowFinder {
         && costs.width(row) + row.probe().textSize() <= MAX_WIDTH;
   }
 
-  /** The most valuable readable rows meet the mutants first, so they get the credit for them. */
+  /**
+   * A mutant counts for the first row that kills it. So the most valuable rows come first, and then
+   * the cheap variations of them, which need no further body.
+   */
   private List<Row> withKills(long millis) {
-    long end = subject.nowMillis() + millis;
+    long end = subject.nowMillis() + millis * 9 / 10;
     List<Row> rows = pool.rows();
-    List<Row> first =
-        rowsOf(
-            RowChoice.of(
-                rows.stream().filter(this::isReadable).toList(), pool::isPinned, subject, costs));
+    List<RowChoice.Pick> picks = picksOf(rows);
+    List<Row> first = rowsOf(picks.stream().filter(it -> it.worth() >= GREAT_WORTH).toList());
+    Set<List<Integer>> bodies =
+        first.stream().map(it -> operationsOf(it.steps())).collect(Collectors.toSet());
+    Map<Boolean, List<List<Step>>> variants =
+        pool.variants().stream()
+            .collect(Collectors.partitioningBy(it -> bodies.contains(operationsOf(it))));
     Set<Row> isFirst = identitySet(first);
     Map<Boolean, List<Row>> rest =
-        costs.sorted(rows).stream()
-            .filter(it -> !isFirst.contains(it))
+        Stream.concat(rowsOf(picks).stream(), costs.sorted(rows).stream())
+            .filter(isFirst::add)
             .collect(Collectors.partitioningBy(this::isReadable));
-    List<Row> all = new ArrayList<>(challenged(first, millis * 3 / 10));
-    all.addAll(challenged(rest.getOrDefault(true, List.of()), millis / 8));
-    subject.kill(pool.variants(), millis / 6).stream().flatMap(Optional::stream).forEach(all::add);
+
+    List<Row> all = new ArrayList<>(challenged(first, millis / 4));
+    all.addAll(killers(variants.getOrDefault(true, List.of()), millis / 8));
+    all.addAll(challenged(rest.getOrDefault(true, List.of()), millis / 6));
+    all.addAll(killers(variants.getOrDefault(false, List.of()), millis / 10));
     all.addAll(challenged(rest.getOrDefault(false, List.of()), (end - subject.nowMillis()) / 2));
-    all.addAll(subject.searchKillers(first.size() / 2 + EXTRA_KILLERS, end - subject.nowMillis()));
-    return all;
+    all.addAll(subject.searchKillers(picks.size() / 2 + EXTRA_KILLERS, end - subject.nowMillis()));
+    return recounted(all, millis / 5);
+  }
+
+  /** The readable rows meet all killed mutants again, in the order in which they are installed. */
+  private List<Row> recounted(List<Row> rows, long millis) {
+    subject.revive(rows.stream().flatMap(it -> it.kills().stream()).distinct().toList());
+    List<Row> order = rowsOf(picksOf(rows));
+    Iterator<Optional<Row>> killers =
+        subject.kill(order.stream().map(Row::steps).toList(), millis).iterator();
+    Map<Row, List<Integer>> credits = new IdentityHashMap<>();
+    order.forEach(row -> killers.next().ifPresent(it -> credits.put(row, it.kills())));
+    Set<Integer> moved =
+        credits.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+    return rows.stream()
+        .map(
+            row ->
+                row.withKills(
+                    Stream.concat(
+                            credits.getOrDefault(row, List.of()).stream(),
+                            row.kills().stream().filter(it -> !moved.contains(it)))
+                        .toList()))
+        .toList();
+  }
+
+  private List<RowChoice.Pick> picksOf(List<Row> rows) {
+    return RowChoice.of(
+        rows.stream().filter(this::isReadable).toList(), pool::isPinned, subject, costs);
+  }
+
+  private static List<Integer> operationsOf(List<Step> steps) {
+    return Steps.calls(steps).stream().map(Step::operation).toList();
+  }
+
+  private List<Row> killers(List<List<Step>> lists, long millis) {
+    return subject.kill(lists, millis).stream().flatMap(Optional::stream).toList();
   }
 
   private List<Row> challenged(List<Row> rows, long millis) {
@@ -300,9 +346,7 @@ public final class RowFinder {
   }
 
   private Result choose(List<Row> rows, int unpolished, long millis) {
-    List<RowChoice.Pick> picks =
-        RowChoice.of(
-            rows.stream().filter(this::isReadable).toList(), pool::isPinned, subject, costs);
+    List<RowChoice.Pick> picks = picksOf(rows);
     List<Row> chosen = new ArrayList<>(rowsOf(picks));
     Set<Row> isChosen = identitySet(chosen);
     BitSet reached = new BitSet();

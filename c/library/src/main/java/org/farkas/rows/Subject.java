@@ -46,6 +46,9 @@ public interface Subject {
   /** Looks for at most so many rows that kill further mutants. */
   List<Row> searchKillers(int most, long millis);
 
+  /** From now on, only these mutants are alive. The search for killers must be over. */
+  void revive(List<Integer> mutants);
+
   /** Runs the steps of rows many more times. Returns for each whether its text may vary. */
   List<Boolean> varies(List<List<Step>> batch);
 

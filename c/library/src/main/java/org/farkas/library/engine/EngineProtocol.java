@@ -138,7 +138,8 @@ final class EngineProtocol {
     VIEWS,
     SEARCH,
     RUN,
-    STRENGTHEN
+    STRENGTHEN,
+    REVIVE
   }
 
   /**
@@ -179,6 +180,9 @@ final class EngineProtocol {
 
   /** Its answer has the messages "row" and "mutants". */
   record Strengthening(Command command, long millis, int most) {}
+
+  /** Only these mutants are alive afterwards. */
+  record Revival(Command command, List<Integer> mutants) {}
 
   /** Runs that are not started in time get no answer. */
   record Batch(Command command, Question question, long millis, List<Run> runs) {}

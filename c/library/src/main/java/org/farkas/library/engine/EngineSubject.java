@@ -193,6 +193,11 @@ final class EngineSubject implements Subject, Inspector {
   }
 
   @Override
+  public void revive(List<Integer> killed) {
+    ask(new EngineProtocol.Revival(EngineProtocol.Command.REVIVE, killed), 0);
+  }
+
+  @Override
   public List<Boolean> varies(List<List<Step>> batch) {
     EngineProcess.Answer answer = run(Question.ADDRESSES, plain(batch), SCREENING_MILLIS);
     List<Optional<EngineProtocol.Row>> rows = rowsIn(answer, batch.size());

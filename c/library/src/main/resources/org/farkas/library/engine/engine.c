@@ -29,7 +29,7 @@
 #include "workers.h"
 
 /* EngineProtocol.Command explains these. */
-#define COMMANDS(X) X(VIEWS) X(SEARCH) X(RUN) X(STRENGTHEN)
+#define COMMANDS(X) X(VIEWS) X(SEARCH) X(RUN) X(STRENGTHEN) X(REVIVE)
 #define AS_COMMAND(name) DO_##name,
 
 enum command { COMMANDS(AS_COMMAND) };
@@ -93,6 +93,9 @@ static void obey(const struct json *command) {
       break;
     case DO_RUN:
       run_batch(command);
+      break;
+    case DO_REVIVE:
+      revive_mutants(command);
       break;
     default:
       search_killers(json_number(command, "millis"), json_number(command, "most"));

@@ -309,6 +309,16 @@ static void strengthen(void) {
   }
 }
 
+void revive_mutants(const struct json *command) {
+  for (int i = 0; i < switches.mutant_count; i++) {
+    switches.mutants[i] = (struct mutant){.is_killed = 1};
+  }
+  JSON_EACH(each, json_array(command, "mutants")) {
+    switches.mutants[json_as_number(each)].is_killed = 0;
+  }
+  persistence = MAX_PERSISTENCE;
+}
+
 int search_killers(long millis, int most) {
   limit_millis = millis;
   most_killers = most;

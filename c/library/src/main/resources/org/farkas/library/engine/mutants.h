@@ -6,6 +6,7 @@
 #define FARKAS_MUTANTS_H
 
 #include "base.h"
+#include "json.h"
 #include "scenario.h"
 
 /* A scenario is the first to kill these mutants. */
@@ -22,6 +23,9 @@ void pace_mutants(int is_late);
 
 /* Runs the living mutants that the last run reaches. Returns whether the scenario kills one. */
 int challenge(struct scenario *scenario, struct kills *kills);
+
+/* Lets exactly the mutants live that a command names. */
+void revive_mutants(const struct json *command);
 
 /* Prints up to so many new rows that kill survivors. Returns the number of restarts of workers. */
 int search_killers(long millis, int most);

@@ -132,6 +132,7 @@ public final class SuiteMerge {
             .map(List::getFirst)
             .collect(Collectors.toMap(Piece::name, it -> it));
     removeObsolete(places, printed, known.keySet(), list);
+    Map<String, Place> defined = new HashMap<>();
     int next = 0;
     for (Place each : printed) {
       Piece piece = each.piece.orElseThrow();
@@ -157,6 +158,15 @@ public final class SuiteMerge {
                         : same.test.isPresent() ? it : support(it, piece));
         next = places.indexOf(same) + 1;
       } else if (each.test.isEmpty() && !isDefinedByTeam(piece)) {
+        // The old file may have what the piece uses in another order.
+        next =
+            piece
+                .tokens()
+                .texts()
+                .distinct()
+                .flatMap(it -> Stream.ofNullable(defined.get(it)))
+                .mapToInt(it -> places.indexOf(it) + 1)
+                .reduce(next, Math::max);
         while (next > 0
             && next < places.size()
             && places.get(next).test.isPresent()
@@ -164,6 +174,9 @@ public final class SuiteMerge {
           next++;
         }
         places.add(next++, each);
+      }
+      if (each.test.isEmpty() && list.isEmpty() && !old.isJava()) {
+        defined.put(piece.name(), same == null ? each : same);
       }
     }
     return places.stream()

@@ -46,7 +46,7 @@ public final class Libraries {
   private static final double CPP_SHARE = 0.97;
 
   /** The rows are what a user of {@code --install} keeps. */
-  private static final double INSTALLING_SHARE = 0.7;
+  private static final double INSTALLING_SHARE = 0.6;
 
   private static final String OF_PROGRAM = "_as_program_library";
   private static final long DEFAULT_MILLIS = 60_000;

@@ -129,7 +129,7 @@ final class RowInstaller {
   }
 
   /** The lines that a new file may have. */
-  private int room() {
+  private int room() throws IOException {
     long lines =
         Stream.concat(
                 library.own.stream()
@@ -144,18 +144,25 @@ final class RowInstaller {
                         .filter(line -> !line.isBlank())
                         .count())
             .sum();
-    int fixed = InstalledFile.lines(form.header(RowFramework.NONE) + checksums.listedIn(""));
+    int fixed =
+        InstalledFile.lines(
+            formatter.formatted(place.header(), form.header(RowFramework.NONE))
+                + checksums.listedIn(""));
     return Math.clamp((long) (SHARE * lines) - fixed, LEAST_LINES, MOST_LINES);
   }
 
   private LibraryReport.Installed install() throws IOException {
     Offer offer = source.rowsFor(seeds.slotsOf(_ -> true), _ -> true);
+    Function<Set<String>, InstalledFile> empty =
+        it -> InstalledFile.empty(form, place.name(), form.start(place.stem(), it));
+    int room = room();
+    RowDraft first = draft(empty, offer, offer.rows, room);
+    // Only now are the results and the project's layout known.
+    int lines = InstalledFile.lines(formatter.formatted(place.file(), first.file().text()));
     RowDraft draft =
-        draft(
-            it -> InstalledFile.empty(form, place.name(), form.start(place.stem(), it)),
-            offer,
-            offer.rows,
-            room());
+        lines > room + room / 50 && room > LEAST_LINES
+            ? draft(empty, offer, offer.rows, room * room / lines)
+            : first;
     if (draft.sheet.tables().isEmpty()) {
       throw failure(
           "the search has found no row that is easy to read and needs no stub; samples or a larger"
@@ -196,12 +203,14 @@ final class RowInstaller {
                         LibraryCalls.asBytes(registered.lines()))));
     write(files);
     int rows = (int) draft.sheet.entries().count();
+    int killed = draft.sheet.entries().mapToInt(it -> it.row().kills().size()).sum();
+    DebugLog.log("the %d installed rows kill at least %d mutants", rows, killed);
     return new LibraryReport.Installed(
         place.file().toString(),
         rows,
         rows,
         library.targetsOf(covered),
-        offer.hasKills ? draft.sheet.entries().mapToInt(it -> it.row().kills().size()).sum() : 0,
+        offer.hasKills ? killed : 0,
         registered.buildFile().map(Path::toString).orElse(""),
         registered.lines(),
         "");
