@@ -33,17 +33,17 @@ final class RowChoice {
   private static final int INLINE_STEPS = 3;
 
   /** The first row of a body pays for its share among at most so many. */
-  private static final int SHARING_ROWS = 4;
+  private static final int SHARING_ROWS = 2;
 
   /** The helpers for files, and for the log of callbacks, have about so many lines. */
   private static final int LINES_FOR_FILES = 45;
 
   private static final int LINES_FOR_CALLBACKS = 80;
 
-  private static final double KILL_WEIGHT = 0.7;
+  private static final double KILL_WEIGHT = 2;
 
   /** Without a row for such a goal, a whole getter could be wrong. */
-  private static final double VIEW_WEIGHT = 10;
+  private static final double VIEW_WEIGHT = 25;
 
   private final Subject subject;
   private final RowCosts costs;
