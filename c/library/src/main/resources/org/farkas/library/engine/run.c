@@ -84,10 +84,12 @@ static int call_thunk(struct step *step, word *result) {
   int same = 1;
   for (int i = 0; i < step->times; i++) {
     word before = *result;
+    int64_t items[MAX_PARAMETERS];
     FOR_PARAMETERS(step) {
       struct argument *argument = &step->arguments[k];
       if (argument->mode == ITEM) {
         call.values[k].pointer = farkas_item(argument->value + i * argument->counted);
+        items[k] = *(int64_t *)call.values[k].pointer;
       } else if (argument->counted && parameter_of(step, k)->role == NUMBER) {
         call.values[k].number = argument->value + i;
       }
@@ -106,6 +108,11 @@ static int call_thunk(struct step *step, word *result) {
       expect_argument_list(step, __builtin_frame_address(0));
       const thunk *thunks = farkas_mutating ? language.mutated_thunks : farkas_thunks;
       thunks[step->operation](call.values, result);
+    }
+    /* A library that writes to an item wants a buffer there. */
+    FOR_PARAMETERS(step) {
+      run.oddities +=
+          step->arguments[k].mode == ITEM && items[k] != *(int64_t *)call.values[k].pointer;
     }
     if (farkas_extra.thrown && step->times > 1) {
       fail(UNUSABLE, 0);

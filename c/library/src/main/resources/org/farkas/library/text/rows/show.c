@@ -45,7 +45,7 @@ static inline void show_bytes(const void *data, size_t size)
 {
     const unsigned char *all = (const unsigned char *)data;
     size_t i, odd = 0;
-    for (i = 0; all && i < size; i++) odd += all[i] == 0 ? size : all[i] < '\t' || all[i] > '~';
+    for (i = 0; all && i < size; i++) odd += all[i] == 0 ? size : all[i] < ' ' && !strchr("\t\n\r", all[i]) ? 2 : all[i] > '~';
     show_word(!all ? "NULL" : 2 * odd > size ? "0x" : "'");
     for (i = 0; all && i < size; i++) {
         if (2 * odd > size) row_put("0123456789abcdef"[all[i] / 16]), row_put("0123456789abcdef"[all[i] % 16]);

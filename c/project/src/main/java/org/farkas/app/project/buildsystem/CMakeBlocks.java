@@ -35,7 +35,11 @@ record CMakeBlocks(Path root, Path folder, TestProgram test) {
 
   List<BuildBlock> all() {
     Path main = folder.resolve(CMakeBuild.FILE_NAME);
-    Path ofTests = test.source().resolveSibling(CMakeBuild.FILE_NAME);
+    Path beside = test.source().resolveSibling(CMakeBuild.FILE_NAME);
+    Path ofTests =
+        Files.exists(root.resolve(beside))
+            ? beside
+            : test.source().resolveSibling("").resolveSibling(CMakeBuild.FILE_NAME);
     List<String> switches = TestCommands.testSwitches(text(main)).toList();
     List<String> withTests = switches.stream().map("-D%s=ON"::formatted).toList();
     List<String> without = switches.stream().map("-D%s=OFF"::formatted).toList();

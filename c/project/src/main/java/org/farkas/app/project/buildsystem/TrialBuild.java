@@ -15,6 +15,7 @@ import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.RecordJson;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFolder;
 import org.jspecify.annotations.NullMarked;
@@ -126,7 +127,20 @@ public final class TrialBuild implements AutoCloseable {
     for (List<String> command : commands(test, build.toString())) {
       passed = passed && workspace.run(command, Map.of());
     }
+    if (passed && timesCompiled(test, build) > 1) {
+      return new Outcome(
+          false,
+          "",
+          "another target compiles %s too, because of a wildcard".formatted(test.source()));
+    }
     return new Outcome(passed, workspace.log().substring(start), passed ? "" : workspace.error());
+  }
+
+  private static long timesCompiled(TestProgram test, Path build) {
+    return RecordJson.tree(build.resolve("compile_commands.json"))
+        .valueStream()
+        .filter(it -> it.path("file").asText().endsWith("/" + test.source()))
+        .count();
   }
 
   private static String asBytes(String text) {

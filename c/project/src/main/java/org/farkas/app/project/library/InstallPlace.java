@@ -1,10 +1,14 @@
 package org.farkas.app.project.library;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
 import org.farkas.library.text.InstalledText;
 import org.farkas.source.language.FileKind;
@@ -24,6 +28,9 @@ record InstallPlace(
   private static final Pattern NAME =
       Pattern.compile("test_\\w+_rows\\.c(pp)?|farkas_rows\\.h(pp)?");
   private static final Pattern TESTS = Pattern.compile("(?i)(unit[-_]?)?tests?");
+
+  private static final Pattern WILDCARD =
+      Pattern.compile("(\\(\\s*glob|\\(wildcard)[^\\n]*\\*\\.c[^\\n]*|aux_source_directory[^\\n]*");
 
   /** Whether Farkas may have installed a file. */
   static boolean isInstalled(Path file) {
@@ -54,13 +61,40 @@ record InstallPlace(
     return new InstallPlace(
         root,
         stem,
-        texts.files().filter(it -> it.endsWith(name)).findFirst().orElse(folder.resolve(name)),
+        texts
+            .files()
+            .filter(it -> it.endsWith(name))
+            .findFirst()
+            .orElseGet(() -> beyondWildcards(root, folder).resolve(name)),
         library.language,
         library.own.getFirst().flags().original().stream()
             .filter(it -> it.startsWith("-I"))
             .map(it -> ProjectFiles.real(Path.of(it.substring(2))))
             .distinct()
             .toList());
+  }
+
+  /** A build that collects its tests by a wildcard would link the new file into one of them. */
+  private static Path beyondWildcards(Path root, Path folder) {
+    List<String> wildcards =
+        Stream.of("CMakeLists.txt", "Makefile")
+            .flatMap(
+                name ->
+                    Stream.concat(
+                        wildcardsIn(root.resolve(folder).resolve(name)),
+                        wildcardsIn(root.resolve(name)).filter(it -> it.contains("test"))))
+            .toList();
+    if (wildcards.isEmpty()) {
+      return folder;
+    }
+    return wildcards.stream().anyMatch(it -> it.contains("glob_recurse"))
+        ? Path.of(folder + "_rows")
+        : folder.resolve("rows");
+  }
+
+  private static Stream<String> wildcardsIn(Path buildFile) {
+    String text = ProjectFiles.text(buildFile, StandardCharsets.ISO_8859_1);
+    return WILDCARD.matcher(text.toLowerCase(Locale.ROOT)).results().map(MatchResult::group);
   }
 
   String name() {

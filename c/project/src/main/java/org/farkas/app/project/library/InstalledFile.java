@@ -37,6 +37,28 @@ record InstalledFile(InstalledText form, String name, String text) {
         .sum();
   }
 
+  int helperLines(RowSheet sheet) {
+    return lines(newHelpers(sheet));
+  }
+
+  private String newHelpers(RowSheet sheet) {
+    List<Piece> support = suite().support().toList();
+    Set<String> stamps = support.stream().map(Piece::stamp).collect(Collectors.toSet());
+    Set<String> names = names();
+    return helpers(sheet)
+        .filter(it -> !names.contains(it.name()) && !stamps.contains(it.stamp()))
+        .map(Piece::text)
+        .collect(Collectors.joining());
+  }
+
+  private Set<String> names() {
+    return suite()
+        .support()
+        .map(Piece::name)
+        .filter(it -> !it.isEmpty())
+        .collect(Collectors.toSet());
+  }
+
   /** Those that the rows need, in their order. */
   private Stream<Piece> helpers(RowSheet sheet) {
     List<Piece> all = new SuiteText(Map.of(name, form.helpersFor(sheet))).support().toList();
@@ -60,14 +82,8 @@ record InstalledFile(InstalledText form, String name, String text) {
   /** A row goes to the end of the test of its function, or into a new test. */
   InstalledFile adding(RowSheet sheet) {
     SuiteText suite = suite();
-    Set<String> stamps = suite.support().map(Piece::stamp).collect(Collectors.toSet());
-    Set<String> names =
-        suite.support().map(Piece::name).filter(it -> !it.isEmpty()).collect(Collectors.toSet());
-    String helpers =
-        helpers(sheet)
-            .filter(it -> !names.contains(it.name()) && !stamps.contains(it.stamp()))
-            .map(Piece::text)
-            .collect(Collectors.joining());
+    Set<String> names = names();
+    String helpers = newHelpers(sheet);
     String pieces =
         sheet.usedPieces().stream()
             .filter(it -> !names.contains(it.name()))

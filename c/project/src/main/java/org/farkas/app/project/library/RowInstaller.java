@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.committed.Backup;
@@ -25,6 +27,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.OwnedFiles;
 import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.scan.IncludeGraph;
 import org.farkas.library.text.InstalledText;
 import org.farkas.library.text.LibraryCalls;
 import org.farkas.library.text.RowFramework;
@@ -130,12 +133,17 @@ final class RowInstaller {
 
   /** The lines that a new file may have. */
   private int room() throws IOException {
+    List<Path> sources =
+        library.own.stream()
+            .flatMap(it -> it.sources().stream())
+            .map(it -> place.root().resolve(it.file()))
+            .toList();
+    Set<Path> included =
+        new IncludeGraph(place.root(), seeds.texts().files().toList()).includedBy(sources);
     long lines =
-        Stream.concat(
-                library.own.stream()
-                    .flatMap(it -> it.sources().stream())
-                    .map(it -> place.root().resolve(it.file())),
-                library.headers().stream())
+        Stream.of(sources, included, library.headers())
+            .<Path>flatMap(Collection::stream)
+            .map(place.root()::resolve)
             .distinct()
             .mapToLong(
                 it ->
@@ -255,10 +263,14 @@ final class RowInstaller {
                           .filter(_ -> others.isEmpty() || taken.contains(it.row())));
         };
     int most = room + (suite.tests().isEmpty() ? 0 : InstalledFile.lines(old.text()));
+    // In a small file, the helpers would leave no room for rows.
+    ToIntFunction<RowSheet> size =
+        it ->
+            InstalledFile.lines(old.adding(it).text())
+                - (room <= LEAST_LINES ? old.helperLines(it) : 0);
     int fitting = 0;
     for (int step = Integer.highestOneBit(Math.min(rows.size(), room / 2)); step > 0; step /= 2) {
-      if (fitting + step <= rows.size()
-          && InstalledFile.lines(old.adding(first.apply(fitting + step)).text()) <= most) {
+      if (fitting + step <= rows.size() && size.applyAsInt(first.apply(fitting + step)) <= most) {
         fitting += step;
       }
     }
