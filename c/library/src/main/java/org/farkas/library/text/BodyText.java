@@ -1,18 +1,24 @@
 package org.farkas.library.text;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.base.text.CLexer;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.ApiParameter.Role;
@@ -33,6 +39,9 @@ import org.jspecify.annotations.NullMarked;
 /** The statements of one body: its calls, what it shows, and its releases. */
 @NullMarked
 final class BodyText {
+  private static final Pattern WORD_OR_TEXT =
+      Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|\\.?\\w+");
+
   private final RowPrinter printer;
   private final LibraryApi api;
   private final Body body;
@@ -45,12 +54,19 @@ final class BodyText {
   /** The places whose values differ between its rows, with the declarations of their parameters. */
   private final SequencedMap<Place, String> parameters = new LinkedHashMap<>();
 
+  private final Map<Place, String> parameterNames = new HashMap<>();
   private final Set<Place> sized = new HashSet<>();
 
   /** For each step, its statements, and those that end its variables. */
   private final List<List<String>> lines = new ArrayList<>();
 
   private final List<List<String>> closings = new ArrayList<>();
+
+  /** The statement of each step that makes its call. */
+  private final Map<Integer, String> callLines = new HashMap<>();
+
+  /** The statements around the only call of a body, if they use none of its parameters. */
+  record Frame(List<String> before, List<String> after) {}
 
   /** Which of its values a body takes from outside. */
   enum Opening {
@@ -138,6 +154,7 @@ final class BodyText {
             stem.matches("[A-Za-z]\\w*") && !hasVariable
                 ? stem
                 : kind.isData(first) ? "text" : "value");
+    parameterNames.put(place, name);
     if (!kind.isData(first)) {
       names.replace(place, new ScenarioValue.Scalar(name));
       parameters.put(
@@ -201,6 +218,7 @@ final class BodyText {
               step,
               ofResult.map(it -> ofValue(it, code.expression())).orElse(code.alone()),
               shows));
+      callLines.put(step.id(), all.getLast());
     } else {
       Stream.of(code.alone()).filter(it -> !it.isEmpty()).forEach(it -> all.add(it + ";"));
       ofResult
@@ -394,6 +412,39 @@ final class BodyText {
     all.addAll(Pieces.block("if (%s)".formatted(name), guarded));
     rest.forEach(it -> all.add(ofObject.contains(it) ? "if (%s) %s".formatted(name, it) : it));
     return all;
+  }
+
+  /** Empty in C++, where a literal in place of a parameter could choose another overload. */
+  Optional<Frame> frame(int first) {
+    List<String> all = after(first);
+    int call = all.indexOf(callLines.getOrDefault(first, ""));
+    if (end != first + 1 || call < 1 || !sized.isEmpty() || api.cpp().isPresent()) {
+      return Optional.empty();
+    }
+    Frame frame = new Frame(all.subList(0, call), all.subList(call + 1, all.size()));
+    List<String> words =
+        CLexer.words(String.join(" ", frame.before) + String.join(" ", frame.after));
+    return Optional.of(frame).filter(_ -> Collections.disjoint(words, parameterNames.values()));
+  }
+
+  /** The statement in that frame, with the values of a row. */
+  String callOf(int first, Row row) {
+    Map<String, String> values = new HashMap<>();
+    parameterNames.forEach(
+        (place, name) -> values.put(name, literal(place, argumentOf(row, place))));
+    return WORD_OR_TEXT
+        .matcher(callLines.getOrDefault(first, ""))
+        .replaceAll(it -> Matcher.quoteReplacement(values.getOrDefault(it.group(), it.group())));
+  }
+
+  /** The name of the first variable that a step declares. */
+  String firstVariable(int step) {
+    return IntStream.range(0, steps.get(step).arguments().size())
+        .mapToObj(i -> new Place(step, i))
+        .filter(it -> !argumentOf(body.sample(), it).isMade())
+        .flatMap(it -> names.nameOf(it).stream())
+        .findFirst()
+        .orElse("output");
   }
 
   /** The call that shows the watched object of its fixture; empty if it does not show that. */

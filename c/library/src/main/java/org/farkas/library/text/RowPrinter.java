@@ -40,6 +40,9 @@ public final class RowPrinter {
   /** Rows that share more statements are easier to compare as calls of a body. */
   private static final int MAX_INLINE_STATEMENTS = 2;
 
+  /** More rows are shorter as calls of a body. */
+  private static final int MAX_ROWS_IN_FRAME = 6;
+
   /** A line of a body costs a reader about as much as so many characters in a row. */
   private static final int CHARACTERS_PER_LINE = 45;
 
@@ -58,6 +61,9 @@ public final class RowPrinter {
 
   private final Pieces pieces;
   private final Target target;
+
+  /** For each frame, the number of bodies that have it. */
+  private final Map<BodyText.Frame, Integer> frameUsers = new HashMap<>();
 
   /** The operations of each fixture. */
   private final List<List<Integer>> fixtures = new ArrayList<>();
@@ -147,6 +153,13 @@ public final class RowPrinter {
         .forEach(it -> bodies.add(Map.entry(it, Optional.empty())));
     // The body with the most rows gets the name without a number.
     bodies.sort(Comparator.comparingInt(it -> -it.getKey().rows().size()));
+    if (target.isInstalled) {
+      bodies.forEach(
+          it ->
+              textOf(it.getKey())
+                  .frame(sizeOf(it.getValue()))
+                  .ifPresent(frame -> frameUsers.merge(frame, 1, Integer::sum)));
+    }
     bodies.forEach(it -> write(it.getKey(), it.getValue(), source, add));
     for (Row loop : rows.stream().filter(it -> !it.turns().isEmpty()).toList()) {
       BodyText text =
@@ -170,12 +183,11 @@ public final class RowPrinter {
 
   private void write(
       Body body, Optional<Fixture> fixture, Source source, BiConsumer<Row, String> add) {
-    BodyText text =
-        new BodyText(
-            this,
-            body,
-            target.isInstalled ? BodyText.Opening.INPUTS : BodyText.Opening.DIFFERENCES);
-    int first = fixture.map(it -> it.steps().size()).orElse(0);
+    BodyText text = textOf(body);
+    int first = sizeOf(fixture);
+    if (writeInFrame(body, text, fixture, add)) {
+      return;
+    }
     List<String> statements = text.after(first);
     List<String> inline = new ArrayList<>();
     for (Row each :
@@ -198,6 +210,35 @@ public final class RowPrinter {
     List<String> all = fixture.map(it -> around(macro(it, text), statements)).orElse(statements);
     String name = function(source.functionOf(body.sample()), text.parameters(), all);
     body.rows().forEach(it -> add.accept(it, "%s(%s)".formatted(name, text.argumentsOf(it))));
+  }
+
+  private BodyText textOf(Body body) {
+    return new BodyText(
+        this, body, target.isInstalled ? BodyText.Opening.INPUTS : BodyText.Opening.DIFFERENCES);
+  }
+
+  private static int sizeOf(Optional<Fixture> fixture) {
+    return fixture.map(it -> it.steps().size()).orElse(0);
+  }
+
+  /** Functions with the same outputs share a macro for them, and their rows make the calls. */
+  private boolean writeInFrame(
+      Body body, BodyText text, Optional<Fixture> fixture, BiConsumer<Row, String> add) {
+    int first = sizeOf(fixture);
+    Optional<BodyText.Frame> frame =
+        text.frame(first).filter(it -> frameUsers.getOrDefault(it, 0) > 1);
+    if (frame.isEmpty() || body.rows().size() > MAX_ROWS_IN_FRAME) {
+      return false;
+    }
+    List<String> statements = new ArrayList<>(frame.get().before());
+    statements.add("__VA_ARGS__;");
+    statements.addAll(frame.get().after());
+    String name = macro("INTO_", text.firstVariable(first), statements);
+    for (Row each : body.rows()) {
+      String call = "%s(%s)".formatted(name, withoutSemicolon(text.callOf(first, each)));
+      add.accept(each, fixture.map(it -> "%s(%s)".formatted(macro(it, text), call)).orElse(call));
+    }
+    return true;
   }
 
   private static List<String> around(String macro, List<String> statements) {
@@ -275,10 +316,13 @@ public final class RowPrinter {
     List<String> middle = new ArrayList<>(logs ? List.of("farkas_calls();") : List.of());
     middle.add(view.map("SHOW_CHANGE(%s, __VA_ARGS__);"::formatted).orElse("__VA_ARGS__;"));
     List<String> statements = user.statements(0, fixture.steps().size(), () -> middle);
+    return macro(isNew(fixture) ? "WITH_NEW_" : "WITH_", user.watchedName(), statements);
+  }
+
+  private String macro(String prefix, String variable, List<String> statements) {
     return pieces.named(
         statements,
-        (isNew(fixture) ? "WITH_NEW_" : "WITH_")
-            + user.watchedName().replaceFirst("^the_", "").toUpperCase(Locale.ROOT),
+        prefix + variable.replaceFirst("^the_", "").toUpperCase(Locale.ROOT),
         name ->
             new RowSheet.Piece(
                 name,
