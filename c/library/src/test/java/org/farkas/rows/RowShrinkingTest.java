@@ -3,7 +3,10 @@ package org.farkas.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RowShrinkingTest {
@@ -83,5 +86,29 @@ class RowShrinkingTest {
     List<Step> steps = List.of(parse(0, "600C/90m", 0));
 
     assertThat(shrunk(steps, _ -> true)).isEqualTo(steps);
+  }
+
+  private static Row row(String text) {
+    Probe probe = new Probe(new Goals(IntStream.empty()), 0, false, 0, 0, 0);
+    return new Row(
+        List.of(parse(0, text, 0)),
+        probe,
+        List.of(),
+        Set.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  @Test
+  void aGraftPutsAWholeValueOfOneTextIntoAnother() {
+    List<List<Step>> all =
+        new Grafts(SIGNATURES, new SplittableRandom(1))
+            .of(List.of(row("[1, 2]")), List.of(row("day = 1979-05-27")));
+
+    assertThat(all)
+        .extracting(it -> it.getFirst().arguments().getFirst().data())
+        .containsExactlyInAnyOrder("[day, 2]", "[1, day]", "[1979-05-27, 2]", "[1, 1979-05-27]");
   }
 }

@@ -196,7 +196,16 @@ record CSuitePrinter(CLibrary library) {
             .flatMap(it -> CLexer.words(it.statements()).stream())
             .collect(Collectors.toSet());
     return LibraryCalls.asBytes(
-        suite(it -> it.forCalls(words), library.framework).findings(bodies));
+        suite(it -> it.forCalls(words) + lackingStubs(it), library.framework).findings(bodies));
+  }
+
+  /** A committed suite may have stubs of its own. The search refuses the calls that reach them. */
+  private String lackingStubs(SupportText support) {
+    return library.externals.replacements.values().stream()
+        .filter(it -> SystemStubs.isStub(it) && !support.defines(it))
+        .distinct()
+        .map("void %s(void) { abort(); }\n"::formatted)
+        .collect(Collectors.joining());
   }
 
   Draft print(RowSheet sheet) {
