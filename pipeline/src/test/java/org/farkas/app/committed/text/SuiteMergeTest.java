@@ -11,15 +11,22 @@ class SuiteMergeTest {
   private static final String LIST = "static void show_list(void) { put(2); }\n";
   private static final String BOTH = "static void call_both(void) { show_item(); show_list(); }\n";
 
-  private static SuiteText suite(String text) {
+  private static SuiteText suite(String helpers, String test, String statements) {
+    String text =
+        """
+        %1$sstatic void %2$s(void) { %3$s }
+        static const struct farkas_test farkas_tests[] = {
+            FARKAS_TEST(%2$s),
+        };
+        """
+            .formatted(helpers, test, statements);
     return new SuiteText(Map.of("test_a.c", text));
   }
 
   @Test
   void aNewHelperFollowsAllThatItUses() {
-    SuiteText old =
-        suite(LIST + ITEM + "static void test_old(void) { show_item(); show_list(); }\n");
-    SuiteText fresh = suite(ITEM + LIST + BOTH + "static void test_new(void) { call_both(); }\n");
+    SuiteText old = suite(LIST + ITEM, "test_old", "show_item(); show_list();");
+    SuiteText fresh = suite(ITEM + LIST + BOTH, "test_new", "call_both();");
 
     SuiteText merged =
         SuiteMerge.of(
