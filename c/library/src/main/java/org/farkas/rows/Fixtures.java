@@ -35,6 +35,9 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
 
   private static final int MAX_DATA = 90;
 
+  /** Samples take at least so many paths through a function that makes its object from them. */
+  private static final int PATHS_OF_A_PARSER = 5;
+
   /** The steps of a fixture, and its object. */
   private record Draft(List<Step> steps, Place object) {
     List<Step> quiet() {
@@ -74,7 +77,7 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
     for (int type : types) {
       long each = millis / types.size() / 2;
       List<Draft> starts = flawless(starts(type, found), each);
-      Optional<Draft> parsed = parsed(type, near, 2);
+      Optional<Draft> parsed = parsed(type, near, PATHS_OF_A_PARSER);
       Optional<Draft> filled =
           parsed
               .filter(it -> it.object.step() == it.steps.size() - 1)
@@ -143,7 +146,31 @@ record Fixtures(Subject subject, RowCosts costs, Templates templates) {
       }
       drafts.add(each);
     }
+    drafts.stream().findFirst().map(this::withBlankStorage).ifPresent(drafts::addFirst);
     return drafts;
+  }
+
+  /** Data that an object may change is often only its storage. */
+  private Draft withBlankStorage(Draft draft) {
+    List<Step> steps = draft.steps;
+    for (Step step : draft.steps) {
+      for (int i = 0; i < step.arguments().size(); i++) {
+        Signature.Parameter parameter =
+            subject.signatures().get(step.operation()).parameters().get(i);
+        if (parameter.kind() == Signature.Kind.DATA
+            && step.arguments().get(i).mode() == Argument.Mode.VALUE
+            && !parameter.constant()
+            && !parameter.isStream()) {
+          steps =
+              Steps.with(
+                  steps,
+                  steps
+                      .get(step.id())
+                      .with(i, Argument.of(Argument.Mode.VALUE, RowCosts.USUAL_BUFFER)));
+        }
+      }
+    }
+    return new Draft(steps, draft.object);
   }
 
   private List<Draft> flawless(List<Draft> drafts, long millis) {

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,54 +19,96 @@ record Grafts(List<Signature> signatures, SplittableRandom random) {
   /** What stands between the spaces, brackets and separators of a text. */
   private static final Pattern PHRASE = Pattern.compile("[!-~&&[^,;=<>(){}\\[\\]]]{1,40}+");
 
-  private static final int MOST_LISTS = 5_000;
+  private static final int MOST_LISTS = 15_000;
 
-  private record Site(List<Step> steps, Place place, MatchResult phrase) {
-    List<Step> with(String other) {
+  /** Of a longer text, only the first phrases count. */
+  private static final int MOST_PHRASES = 12;
+
+  /** The text at a place of some steps, with its phrases. */
+  private record Text(List<Step> steps, Place place, String data, List<MatchResult> phrases) {
+    List<Step> with(int start, int end, String other) {
       Step step = steps.get(place.step());
-      Argument argument = step.arguments().get(place.part());
-      String text = argument.data();
-      String changed = text.substring(0, phrase.start()) + other + text.substring(phrase.end());
+      String changed = data.substring(0, start) + other + data.substring(end);
       return changed.length() > Argument.MAX_BYTES
           ? steps
-          : Steps.with(steps, step.with(place.part(), argument.withData(changed)));
+          : Steps.with(
+              steps, step.with(place.part(), step.arguments().get(place.part()).withData(changed)));
+    }
+
+    /** Each two different phrases that lie near each other, as the elements of a list. */
+    Stream<String> pairs() {
+      return IntStream.range(0, phrases.size())
+          .boxed()
+          .flatMap(
+              i ->
+                  phrases.stream()
+                      .skip(i + 1L)
+                      .limit(2)
+                      .map(it -> phrases.get(i).group() + ", " + it.group()));
     }
   }
 
-  /** In each list, a phrase of one of the donors stands for one of a row. */
+  /** A part of a text, and what may stand for it. */
+  private record Site(Text text, int start, int end, List<String> choices) {}
+
+  /** In each list, a phrase of a donor stands for one of a row, or two for two elements. */
   List<List<Step>> of(List<Row> rows, List<Row> donors) {
-    List<Site> sites = rows.stream().flatMap(it -> sitesOf(it.steps()).stream()).toList();
+    List<Text> given = textsOf(donors);
     List<String> phrases =
-        donors.stream()
-            .flatMap(it -> sitesOf(it.steps()).stream())
-            .map(it -> it.phrase.group())
+        given.stream()
+            .flatMap(it -> it.phrases.stream())
+            .map(MatchResult::group)
             .distinct()
             .toList();
-    double share = MOST_LISTS / Math.max(1.0, (double) sites.size() * phrases.size());
+    List<String> pairs = given.stream().flatMap(Text::pairs).distinct().toList();
+    List<Site> sites = new ArrayList<>();
+    for (Text text : textsOf(rows)) {
+      for (int i = 0; i < text.phrases.size(); i++) {
+        MatchResult each = text.phrases.get(i);
+        sites.add(new Site(text, each.start(), each.end(), phrases));
+        if (i > 0
+            && text.data
+                .substring(text.phrases.get(i - 1).end(), each.start())
+                .strip()
+                .equals(",")) {
+          sites.add(new Site(text, text.phrases.get(i - 1).start(), each.end(), pairs));
+        }
+      }
+    }
+
+    double share =
+        MOST_LISTS / Math.max(1.0, sites.stream().mapToLong(it -> it.choices.size()).sum());
     List<List<Step>> all = new ArrayList<>();
     for (Site site : sites) {
-      phrases.stream().filter(_ -> random.nextDouble() < share).map(site::with).forEach(all::add);
+      site.choices.stream()
+          .filter(_ -> random.nextDouble() < share)
+          .forEach(it -> all.add(site.text.with(site.start, site.end, it)));
     }
     Collections.shuffle(all, random);
     return all;
   }
 
   /** A text of one phrase has no structure. */
-  private List<Site> sitesOf(List<Step> steps) {
-    List<Site> sites = new ArrayList<>();
-    for (Step step : Steps.calls(steps).stream().filter(it -> !it.quiet()).toList()) {
-      List<Signature.Parameter> parameters = signatures.get(step.operation()).parameters();
-      IntStream.range(0, step.arguments().size())
-          .filter(i -> parameters.get(i).isData(step.arguments().get(i)))
-          .forEach(
-              i -> {
-                String text = step.arguments().get(i).data();
-                List<MatchResult> phrases = PHRASE.matcher(text).results().toList();
-                if (phrases.size() > 1 && text.chars().allMatch(Vocabulary::isPrintable)) {
-                  phrases.forEach(it -> sites.add(new Site(steps, new Place(step.id(), i), it)));
-                }
-              });
+  private List<Text> textsOf(List<Row> rows) {
+    List<Text> all = new ArrayList<>();
+    for (Row row : rows) {
+      for (Step step : row.calls().stream().filter(it -> !it.quiet()).toList()) {
+        for (int i = 0; i < step.arguments().size(); i++) {
+          Argument argument = step.arguments().get(i);
+          if (signatures.get(step.operation()).parameters().get(i).isData(argument)
+              && argument.data().chars().allMatch(Vocabulary::isPrintable)) {
+            String data = argument.data();
+            all.add(
+                new Text(
+                    row.steps(),
+                    new Place(step.id(), i),
+                    data,
+                    PHRASE.matcher(data).results().limit(MOST_PHRASES).toList()));
+          }
+        }
+      }
     }
-    return sites;
+    all.removeIf(it -> it.phrases.size() < 2);
+    return all;
   }
 }

@@ -43,7 +43,7 @@ final class RowChoice {
   private static final double KILL_WEIGHT = 2;
 
   /** Without a row for such a goal, a whole getter could be wrong. */
-  private static final double VIEW_WEIGHT = 25;
+  private static final double VIEW_WEIGHT = 60;
 
   private final Subject subject;
   private final RowCosts costs;

@@ -109,6 +109,7 @@ class RowShrinkingTest {
 
     assertThat(all)
         .extracting(it -> it.getFirst().arguments().getFirst().data())
-        .containsExactlyInAnyOrder("[day, 2]", "[1, day]", "[1979-05-27, 2]", "[1, 1979-05-27]");
+        .containsExactlyInAnyOrder(
+            "[day, 2]", "[1, day]", "[1979-05-27, 2]", "[1, 1979-05-27]", "[day, 1979-05-27]");
   }
 }
