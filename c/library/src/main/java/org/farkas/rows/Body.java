@@ -78,7 +78,9 @@ public final class Body {
   }
 
   private static boolean isLack(Show show) {
-    return show.kind() == Show.Kind.ABSENT || show.kind() == Show.Kind.THROWS;
+    return show.kind() == Show.Kind.ABSENT
+        || show.kind() == Show.Kind.THROWS
+        || show.kind() == Show.Kind.REFUSED;
   }
 
   /** A step without its id, and without the values that a row may give it. */
@@ -116,6 +118,15 @@ public final class Body {
   /** Whether an object is NULL in some row. */
   public boolean mayLack(Place object) {
     return rows.stream().anyMatch(it -> it.isAbsent(object));
+  }
+
+  /** Present if a step fails in some row, and leaves an output unfilled that others show. */
+  public Optional<Show> refusalAt(int step) {
+    return rows.stream()
+        .flatMap(it -> it.shows().stream())
+        .filter(it -> it.kind() == Show.Kind.REFUSED && it.after() == step)
+        .filter(it -> sample().hasShow(it.place(), Show.Kind.VALUE))
+        .findFirst();
   }
 
   /** Whether a step throws in some row. */
@@ -210,6 +221,7 @@ public final class Body {
                 it ->
                     theirs.contains(it)
                         || row.isAbsent(it.place())
+                        || row.hasShow(it.place(), Show.Kind.REFUSED)
                         || row.throwsAt(it.place().step()));
   }
 }

@@ -16,7 +16,7 @@ public record RowCosts(List<Signature> signatures, Vocabulary vocabulary) {
   private static final int ODDITY = 150;
 
   /** A row should not go on after an error. */
-  private static final int EARLY_FAILURE = 35;
+  private static final int EARLY_FAILURE = 40;
 
   private static final int NULL = 8;
   private static final int NULL_OBJECT = 16;

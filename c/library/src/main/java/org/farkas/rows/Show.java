@@ -30,7 +30,9 @@ public record Show(int after, Place place, Kind kind, int number, String detail)
     DEVICE,
     /** Printed text. Unless {@code number} is 0, only so many bytes of it. */
     PRINTS,
-    FILE;
+    FILE,
+    /** An output that a failed call has not filled. If {@code number} is 1, zero means failure. */
+    REFUSED;
 
     /** Whether a body can show this for every row. */
     boolean isAlwaysSafe() {

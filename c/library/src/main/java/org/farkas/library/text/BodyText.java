@@ -212,7 +212,16 @@ final class BodyText {
             .filter(it -> it.place().equals(result) && it.kind() != Show.Kind.THROWS)
             .min(Comparator.comparing(Show::kind));
     List<String> all = new ArrayList<>(code.before());
-    if (!code.expression().isEmpty()) {
+    Optional<Show> refusal = body.refusalAt(step.id()).filter(_ -> !code.expression().isEmpty());
+    String status = refusal.isPresent() ? names.take("status") : "";
+    if (refusal.isPresent()) {
+      String variable =
+          api.cpp().isPresent()
+              ? "auto " + status
+              : api.declare(operation(step.id()).result().declared(), status);
+      all.add("%s = %s;".formatted(variable, code.expression()));
+      ofResult.ifPresent(it -> all.add(ofValue(it, status) + ";"));
+    } else if (!code.expression().isEmpty()) {
       all.add(
           statement(
               step,
@@ -229,11 +238,27 @@ final class BodyText {
     shows.stream()
         .filter(it -> !it.place().equals(result))
         .sorted(Comparator.comparing(it -> it.place().part()))
-        .flatMap(it -> text(it).stream())
+        .flatMap(
+            it ->
+                text(it)
+                    .map(
+                        line ->
+                            condition(
+                                    refusal.filter(each -> each.place().equals(it.place())), status)
+                                + line)
+                    .stream())
         .distinct()
         .forEach(all::add);
     lines.add(all);
     closings.add(List.copyOf(writer.closings.subList(closed, writer.closings.size())));
+  }
+
+  /** What stands before the show of an output that only a successful call fills. */
+  private String condition(Optional<Show> refusal, String status) {
+    String value = api.cpp().isPresent() ? "static_cast<long>(%s)".formatted(status) : status;
+    return refusal
+        .map(it -> (it.number() == 1 ? "if (%s) " : "if (%s == 0) ").formatted(value))
+        .orElse("");
   }
 
   private boolean isGuarded(Place object) {
@@ -305,7 +330,7 @@ final class BodyText {
     String labelled = "SHOW_AS(\"" + name.replaceFirst("^the_", "") + "\", %s);";
     return Optional.ofNullable(
         switch (show.kind()) {
-          case THROWS, PRINTS -> null;
+          case THROWS, PRINTS, REFUSED -> null;
           case ABSENT -> isOwnResult ? ofValue(show, name) + ";" : null;
           case VALUE, SIZED, PRESENCE ->
               name.isEmpty()
@@ -418,7 +443,10 @@ final class BodyText {
   Optional<Frame> frame(int first) {
     List<String> all = after(first);
     int call = all.indexOf(callLines.getOrDefault(first, ""));
-    if (end != first + 1 || call < 1 || !sized.isEmpty() || api.cpp().isPresent()) {
+    List<String> used = CLexer.words(callLines.getOrDefault(first, ""));
+    boolean repeatsValue =
+        parameterNames.values().stream().anyMatch(it -> Collections.frequency(used, it) > 1);
+    if (end != first + 1 || call < 1 || repeatsValue || !sized.isEmpty() || api.cpp().isPresent()) {
       return Optional.empty();
     }
     Frame frame = new Frame(all.subList(0, call), all.subList(call + 1, all.size()));

@@ -21,6 +21,7 @@
 #include "run.h"
 #include "search.h"
 #include "shared.h"
+#include "statuses.h"
 #include "streams.h"
 #include "switches.h"
 #include "system_state.h"
@@ -90,6 +91,7 @@ static void obey(const struct json *command) {
       break;
     case DO_SEARCH:
       run_search(command, statistics);
+      settle_statuses();
       break;
     case DO_RUN:
       run_batch(command);

@@ -110,6 +110,13 @@ struct parameter {
   int bound_votes;
 };
 
+/* The indexes are 0 for the result zero, and 1 for all others. See statuses.h. */
+struct statuses {
+  long least_work[2];
+  int fills[2];
+  int counts; /* Its result is a count, and no status. */
+};
+
 struct operation {
   int purpose;
   int wanted;
@@ -134,6 +141,7 @@ struct operation {
   int loss;
   int loss_votes;
   const struct step *successes[KEPT_CALLS];
+  struct statuses statuses;
 };
 
 struct library {

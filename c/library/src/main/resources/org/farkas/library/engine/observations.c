@@ -230,7 +230,16 @@ static void observe_output(const struct step *step, struct object *object, int i
   }
 }
 
-void observe_step(const struct step *step, word result) {
+/* What a failed call leaves in its output is not a part of its behaviour. */
+static void observe_refusal(const struct object *object, word result) {
+  start_showing();
+  struct observation *made = observe(object->id, object->part, SHOWS_REFUSED, "");
+  if (made) {
+    made->number = result.number == 0;
+  }
+}
+
+void observe_step(const struct step *step, word result, const struct object *refused) {
   const struct operation *called = operation_of(step);
   int is_quiet = step->quiet || step->releases || called->sets_up
                  || (called->purpose != CALL && called->purpose != PROGRAM);
@@ -249,7 +258,10 @@ void observe_step(const struct step *step, word result) {
     }
   }
   for (struct object *each = pool.objects; each < pool.objects + pool.count; each++) {
-    observe_output(step, each, is_quiet);
+    observe_output(step, each, is_quiet || each == refused);
+  }
+  if (refused && !is_quiet) {
+    observe_refusal(refused, result);
   }
   observe_files(step->id);
   const char *calls = farkas_calls();

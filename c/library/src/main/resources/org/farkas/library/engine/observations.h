@@ -11,7 +11,7 @@
 /* Show.Kind in Java explains these. */
 // clang-format off
 #define SHOWS(X) \
-  X(VALUE) X(CONTENTS) X(SIZED) X(PRESENCE) X(ABSENT) X(THROWS) X(CALLS) X(DEVICE) X(PRINTS) X(FILE)
+  X(VALUE) X(CONTENTS) X(SIZED) X(PRESENCE) X(ABSENT) X(THROWS) X(CALLS) X(DEVICE) X(PRINTS) X(FILE) X(REFUSED)
 // clang-format on
 #define AS_SHOW(name) SHOWS_##name,
 
@@ -67,7 +67,7 @@ void note_contents(struct object *object);
 void show_repetition(const struct step *step, word result);
 
 /* Observes the result and the outputs of the current step. */
-void observe_step(const struct step *step, word result);
+void observe_step(const struct step *step, word result, const struct object *refused);
 
 /* Observes the objects that the calls have changed, and the watched ones. */
 void observe_end(void);

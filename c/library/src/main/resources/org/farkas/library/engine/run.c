@@ -21,6 +21,7 @@
 #include "scenario.h"
 #include "shadow.h"
 #include "shared.h"
+#include "statuses.h"
 #include "streams.h"
 #include "switches.h"
 #include "system.h"
@@ -164,7 +165,9 @@ static void run_step(struct step *step) {
     forget_printed();
   }
   start_showing();
+  long work = run.work;
   int same = call_thunk(step, &result);
+  const struct object *refused = refused_output(step, result, run.work - work);
   int thrown = farkas_extra.thrown;
   int failed = farkas_extra.thrown || (operation->purpose == PROGRAM && result.number != 0)
                || (returned->role == NUMBER ? returned->is_signed && result.number < 0
@@ -177,11 +180,11 @@ static void run_step(struct step *step) {
   effects[run.step] = (struct effect){
       .allocations = allocations.count - allocated,
       .callbacks = callbacks - farkas_callback_countdown,
-      .failed = failed,
+      .failed = failed || refused,
       .changes_state = purity.learns && state != state_hash(old_blocks),
       .has_result = same && !is_default(returned, result),
   };
-  run.failures += failed;
+  run.failures += failed || refused;
   update_objects(step, result, failed || injected, heap.freed_blocks > freed);
   take_result(step, result);
   if (!failed) {
@@ -195,7 +198,7 @@ static void run_step(struct step *step) {
     start_showing();
   }
   if (observer.current) {
-    observe_step(step, result);
+    observe_step(step, result, refused);
   }
 }
 

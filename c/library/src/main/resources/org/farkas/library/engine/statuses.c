@@ -1,0 +1,54 @@
+#include "statuses.h"
+
+#include "arguments.h"
+#include "model.h"
+#include "run.h"
+
+static int is_settled;
+
+void settle_statuses(void) {
+  is_settled = 1;
+}
+
+/* The first structure that the last call has got to fill. */
+static const struct object *output_of(const struct step *step) {
+  FOR_PARAMETERS(step) {
+    const struct object *each = call.passed[k];
+    const struct parameter *parameter = parameter_of(step, k);
+    if (each && each->id == step->id && each->of_test && !each->is_array
+        && parameter->role == OBJECT && !parameter->constant && !parameter->by_value
+        && !library.types[each->type].is_data) {
+      return each;
+    }
+  }
+  return 0;
+}
+
+static int has_contents(const struct object *object) {
+  int any = 0;
+  for (long i = 0; i < object->size; i++) {
+    any |= ((const byte *)object->pointer)[i];
+  }
+  return any;
+}
+
+const struct object *refused_output(const struct step *step, word result, long work) {
+  const struct parameter *returned = parameter_of(step, RESULT);
+  const struct object *output = returned->role == NUMBER ? output_of(step) : 0;
+  if (!output || step->times > 1 || farkas_extra.thrown) {
+    return 0;
+  }
+  struct statuses *known = &operation_of(step)->statuses;
+  int kind = result.number != 0;
+  if (!is_settled) {
+    known->least_work[kind] = MIN(known->least_work[kind] ?: work + 1, work + 1);
+    known->fills[kind] |= has_contents(output);
+    known->counts |= returned->domain == OPEN && result.number > 1;
+    return 0;
+  }
+  /* An output that only failures fill describes the error. */
+  return !known->counts && known->fills[!kind] && known->least_work[kind] > 0
+                 && known->least_work[kind] < known->least_work[!kind]
+             ? output
+             : 0;
+}
