@@ -239,7 +239,7 @@ static void observe_refusal(const struct object *object, word result) {
   }
 }
 
-void observe_step(const struct step *step, word result, const struct object *refused) {
+void observe_step(const struct step *step, word result, struct object *refused) {
   const struct operation *called = operation_of(step);
   int is_quiet = step->quiet || step->releases || called->sets_up
                  || (called->purpose != CALL && called->purpose != PROGRAM);
@@ -260,7 +260,9 @@ void observe_step(const struct step *step, word result, const struct object *ref
   for (struct object *each = pool.objects; each < pool.objects + pool.count; each++) {
     observe_output(step, each, is_quiet || each == refused);
   }
-  if (refused && !is_quiet) {
+  if (refused && refused->id != step->id) {
+    refused->is_changed = 0;
+  } else if (refused && !is_quiet) {
     observe_refusal(refused, result);
   }
   observe_files(step->id);

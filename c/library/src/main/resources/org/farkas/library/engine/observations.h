@@ -67,7 +67,7 @@ void note_contents(struct object *object);
 void show_repetition(const struct step *step, word result);
 
 /* Observes the result and the outputs of the current step. */
-void observe_step(const struct step *step, word result, const struct object *refused);
+void observe_step(const struct step *step, word result, struct object *refused);
 
 /* Observes the objects that the calls have changed, and the watched ones. */
 void observe_end(void);

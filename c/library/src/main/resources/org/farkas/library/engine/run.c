@@ -167,7 +167,7 @@ static void run_step(struct step *step) {
   start_showing();
   long work = run.work;
   int same = call_thunk(step, &result);
-  const struct object *refused = refused_output(step, result, run.work - work);
+  struct object *refused = refused_output(step, result, run.work - work);
   int thrown = farkas_extra.thrown;
   int failed = farkas_extra.thrown || (operation->purpose == PROGRAM && result.number != 0)
                || (returned->role == NUMBER ? returned->is_signed && result.number < 0

@@ -1,6 +1,7 @@
 #include "statuses.h"
 
 #include "arguments.h"
+#include "feedback.h"
 #include "model.h"
 #include "run.h"
 
@@ -10,12 +11,21 @@ void settle_statuses(void) {
   is_settled = 1;
 }
 
+/* No call of the library has made it. */
+static int is_of_caller(const struct object *object, const struct step *step) {
+  const struct step *maker = run.scenario->steps;
+  while (maker < step && maker->id != object->id) {
+    maker++;
+  }
+  return maker == step || is_composite(operation_of(maker));
+}
+
 /* The first structure that the last call has got to fill. */
-static const struct object *output_of(const struct step *step) {
+static struct object *output_of(const struct step *step) {
   FOR_PARAMETERS(step) {
-    const struct object *each = call.passed[k];
+    struct object *each = call.passed[k];
     const struct parameter *parameter = parameter_of(step, k);
-    if (each && each->id == step->id && each->of_test && !each->is_array
+    if (each && is_of_caller(each, step) && each->of_test && !each->is_array
         && parameter->role == OBJECT && !parameter->constant && !parameter->by_value
         && !library.types[each->type].is_data) {
       return each;
@@ -32,14 +42,17 @@ static int has_contents(const struct object *object) {
   return any;
 }
 
-const struct object *refused_output(const struct step *step, word result, long work) {
+struct object *refused_output(const struct step *step, word result, long work) {
   const struct parameter *returned = parameter_of(step, RESULT);
-  const struct object *output = returned->role == NUMBER ? output_of(step) : 0;
+  struct object *output = returned->role == NUMBER ? output_of(step) : 0;
   if (!output || step->times > 1 || farkas_extra.thrown) {
     return 0;
   }
   struct statuses *known = &operation_of(step)->statuses;
   int kind = result.number != 0;
+  if (!is_settled && output->id != step->id) {
+    return 0;
+  }
   if (!is_settled) {
     known->least_work[kind] = MIN(known->least_work[kind] ?: work + 1, work + 1);
     known->fills[kind] |= has_contents(output);

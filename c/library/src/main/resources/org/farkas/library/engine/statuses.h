@@ -13,7 +13,7 @@
 /* Ends the learning, so that the text of a row no longer changes. */
 void settle_statuses(void);
 
-/* Learns from the last call. Returns the new object that it has refused to fill, or NULL. */
-const struct object *refused_output(const struct step *step, word result, long work);
+/* Learns from the last call. Returns the object that it has refused to fill, or NULL. */
+struct object *refused_output(const struct step *step, word result, long work);
 
 #endif
