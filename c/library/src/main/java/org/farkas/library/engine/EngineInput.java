@@ -188,6 +188,8 @@ final class EngineInput {
         byValue,
         it.isReference(),
         it.passes(CppInterface.Passing.MOVE),
+        it.role() == Role.VARIABLE
+            && it.name().matches("(?i)(out_?|p+_?)?err(or)?_?(msg|message|str|out)?"),
         holdsPointers ? 1 : isObject ? 0 : it.elements(),
         it.domain(),
         it.choices().stream().map(choice -> choice.value()).toList(),

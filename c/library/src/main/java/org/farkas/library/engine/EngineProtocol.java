@@ -108,6 +108,7 @@ final class EngineProtocol {
    *
    * @param partner the index of the buffer or length that belongs to it, or -1
    * @param byValue whether it is never NULL
+   * @param error whether the function sets it if it fails
    * @param elements the fixed length of a buffer; for an object, 1 if it is an array of pointers
    * @param listType the type of the arrays that it can take, or -1
    */
@@ -121,6 +122,7 @@ final class EngineProtocol {
       boolean byValue,
       boolean reference,
       boolean moves,
+      boolean error,
       long elements,
       ApiParameter.Domain domain,
       List<Long> choices,

@@ -262,8 +262,11 @@ public final class MemberViews {
     Function<Form, ViewPart> single = it -> ViewPart.ofMember(ViewPart.Kind.MEMBER, member, it);
     if (member.type() instanceof CType.Array array) {
       if (array.element().isByte()) {
+        // A last member with one element often stands for a longer array.
+
         return Optional.of(single.apply(Form.of(Form.Kind.CHARS, array)))
-            .filter(_ -> array.count() > 1 && array.count() <= MAX_CHARS);
+            .filter(_ -> array.count() > (index + 1 < members.size() ? 0 : 1))
+            .filter(_ -> array.count() <= MAX_CHARS);
       }
       return formOf(array.element())
           .filter(

@@ -114,6 +114,7 @@ static void read_parameter(struct parameter *parameter, const struct json *json)
       .by_value = json_flag(json, "byValue"),
       .is_reference = json_flag(json, "reference"),
       .moves = json_flag(json, "moves"),
+      .is_error = json_flag(json, "error"),
       .elements = json_number(json, "elements"),
       .domain = READ_ENUM(json, "domain", domain_names),
       .list_type = json_number(json, "listType"),

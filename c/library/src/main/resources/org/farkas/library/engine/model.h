@@ -87,6 +87,7 @@ struct parameter {
   int by_value;
   int is_reference;
   int moves;
+  int is_error; /* The function sets this variable if it fails. */
   int elements;
   int domain;
   int choice_count;

@@ -12,6 +12,7 @@
 #include "model.h"
 #include "program.h"
 #include "shadow.h"
+#include "statuses.h"
 
 /* Changes of a larger structure are only seen if a call takes it. */
 enum { MAX_HASHED_STRUCTURE = 4096 };
@@ -262,7 +263,7 @@ void observe_step(const struct step *step, word result, struct object *refused) 
   }
   if (refused && refused->id != step->id) {
     refused->is_changed = 0;
-  } else if (refused && !is_quiet) {
+  } else if (refused && !is_quiet && !reports_error(step)) {
     observe_refusal(refused, result);
   }
   observe_files(step->id);

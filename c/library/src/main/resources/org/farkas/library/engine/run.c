@@ -180,11 +180,11 @@ static void run_step(struct step *step) {
   effects[run.step] = (struct effect){
       .allocations = allocations.count - allocated,
       .callbacks = callbacks - farkas_callback_countdown,
-      .failed = failed || refused,
+      .failed = failed || refused || reports_error(step),
       .changes_state = purity.learns && state != state_hash(old_blocks),
       .has_result = same && !is_default(returned, result),
   };
-  run.failures += failed || refused;
+  run.failures += effects[run.step].failed || hides_error(step);
   update_objects(step, result, failed || injected, heap.freed_blocks > freed);
   take_result(step, result);
   if (!failed) {

@@ -42,7 +42,27 @@ static int has_contents(const struct object *object) {
   return any;
 }
 
+int reports_error(const struct step *step) {
+  int is_set = 0;
+  FOR_PARAMETERS(step) {
+    const struct object *each = call.passed[k];
+    is_set |= parameter_of(step, k)->is_error && each && each->id == step->id && *each->variable;
+  }
+  return is_set && is_settled;
+}
+
+int hides_error(const struct step *step) {
+  int is_null = 0;
+  FOR_PARAMETERS(step) {
+    is_null |= parameter_of(step, k)->is_error && !call.passed[k];
+  }
+  return is_null && is_settled && run.step + 1 < body_size(run.scenario);
+}
+
 struct object *refused_output(const struct step *step, word result, long work) {
+  if (reports_error(step)) {
+    return output_of(step);
+  }
   const struct parameter *returned = parameter_of(step, RESULT);
   struct object *output = returned->role == NUMBER ? output_of(step) : 0;
   if (!output || step->times > 1 || farkas_extra.thrown) {

@@ -13,6 +13,12 @@
 /* Ends the learning, so that the text of a row no longer changes. */
 void settle_statuses(void);
 
+/* Tells whether the last call has set a new variable for its error. */
+int reports_error(const struct step *step);
+
+/* Tells whether the last call had no such variable, although further calls follow it. */
+int hides_error(const struct step *step);
+
 /* Learns from the last call. Returns the object that it has refused to fill, or NULL. */
 struct object *refused_output(const struct step *step, word result, long work);
 

@@ -81,7 +81,7 @@ record HelperCalls(
     List<CXCursor> fields = unit.fields(type);
     List<Value> numbers =
         fields.stream()
-            .filter(it -> ValueReader.isOpen(it) && values.number(CppTypes.of(it)).isPresent())
+            .filter(it -> values.isOpen(it) && values.number(CppTypes.of(it)).isPresent())
             .flatMap(it -> values.parameter(Cursors.name(it), CppTypes.of(it)).stream())
             .toList();
     return numbers.size() == fields.size() && numbers.size() <= MAX_MEMBERS ? numbers : List.of();

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
@@ -44,6 +45,8 @@ import org.jspecify.annotations.NullMarked;
 public final class InterfaceReader {
   /** Instances of templates name further instances, and each level needs another reading. */
   private static final int MAX_READINGS = 4;
+
+  private static final Pattern ACCESS = Pattern.compile("(?:\\.|->)(\\w++)");
 
   private static final int MAX_CLASSES = 400;
   private static final List<String> STANDARD_EXCEPTIONS =
@@ -75,12 +78,13 @@ public final class InterfaceReader {
       TranslationUnit unit,
       Predicate<Path> isPublic,
       Predicate<Path> isOwn,
-      TemplateProbes probes) {
+      TemplateProbes probes,
+      Set<String> usedMembers) {
     this.isOwn = isPublic.or(isOwn);
     this.unit = unit;
     this.probes = probes;
     this.members = new ClassReader(unit, probes);
-    this.values = new ValueReader(unit, members::isMoveOnly);
+    this.values = new ValueReader(unit, members::isMoveOnly, usedMembers);
     this.reader = new CallReader(unit, values);
     this.helpers = new HelperCalls(unit, values, members, calls, classes);
     this.declarations = new PublicDeclarations(unit, isPublic, probes, values);
@@ -110,6 +114,11 @@ public final class InterfaceReader {
       Path scratch)
       throws IOException {
     TemplateProbes probes = new TemplateProbes(callers);
+    Set<String> usedMembers =
+        callers.stream()
+            .flatMap(it -> ACCESS.matcher(it).results())
+            .map(it -> it.group(1))
+            .collect(Collectors.toSet());
     // Only the first reading has the bodies of functions, and so finds the definers.
     Set<Path> definers = new HashSet<>();
     for (int reading = 1; ; reading++) {
@@ -121,7 +130,8 @@ public final class InterfaceReader {
               flags,
               /* withBodies= */ reading == 1,
               unit -> {
-                InterfaceReader reader = new InterfaceReader(unit, isPublic, isOwn, probes);
+                InterfaceReader reader =
+                    new InterfaceReader(unit, isPublic, isOwn, probes, usedMembers);
                 CppInterface declared = reader.read();
                 definers.addAll(reader.declarations.definers);
                 return new Result(
@@ -239,9 +249,7 @@ public final class InterfaceReader {
               new Value("", ValueReader.text("").type(), Passing.PLAIN, "const char *"),
               values.object(Call.RECEIVER, type, Passing.REFERENCE, true)));
     }
-    unit.fields(type).stream()
-        .filter(ValueReader::isOpen)
-        .forEach(it -> helpers.addField(type, it));
+    unit.fields(type).stream().filter(values::isOpen).forEach(it -> helpers.addField(type, it));
   }
 
   private static boolean isException(CXType type) {

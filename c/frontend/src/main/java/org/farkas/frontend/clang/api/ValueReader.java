@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
@@ -46,10 +47,12 @@ final class ValueReader {
   private final TranslationUnit unit;
   private final CTypeReader plain;
   private final Predicate<CXType> isMoveOnly;
+  private final Set<String> usedMembers;
   private final Map<String, CType.Record> records = new HashMap<>();
 
-  ValueReader(TranslationUnit unit, Predicate<CXType> isMoveOnly) {
+  ValueReader(TranslationUnit unit, Predicate<CXType> isMoveOnly, Set<String> usedMembers) {
     this.unit = unit;
+    this.usedMembers = usedMembers;
     this.plain = new CTypeReader(unit);
     this.isMoveOnly = isMoveOnly;
   }
@@ -125,9 +128,11 @@ final class ValueReader {
     return fields;
   }
 
-  /** Whether a member variable is meant for callers. */
-  static boolean isOpen(CXCursor field) {
-    return CppNames.isPublic(field) && Cursors.name(field).matches("(?!m_)[A-Za-z]\\w*(?<!_)");
+  /** Whether a member variable is meant for callers. Their use overrules its name. */
+  boolean isOpen(CXCursor field) {
+    String name = Cursors.name(field);
+    return CppNames.isPublic(field)
+        && (name.matches("(?!m_)[A-Za-z]\\w*(?<!_)") || usedMembers.contains(name));
   }
 
   Optional<CType> number(CXType type) {

@@ -130,7 +130,11 @@ record CMakeBlocks(Path root, Path folder, TestProgram test) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "add_executable(%s %s)"
-            .formatted(test.name(), word(here.relativize(root.resolve(test.source())))));
+            .formatted(
+                test.name(),
+                Stream.concat(Stream.of(test.source()), test.librarySources().stream())
+                    .map(it -> word(here.relativize(root.resolve(it))))
+                    .collect(Collectors.joining(" "))));
     if (!linked.isEmpty()) {
       lines.add("target_link_libraries(%s PRIVATE %s)".formatted(test.name(), linked));
     }

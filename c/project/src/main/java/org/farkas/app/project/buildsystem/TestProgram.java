@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * A test that a project's build is to compile, link and run. Paths start at the project's root.
  *
  * @param library the name of the target that it tests; may be empty
+ * @param librarySources those that it compiles itself, because no library of the build has them
  * @param standard the year of the language that it needs, in two digits; empty if any will do
  * @param framework finds the libraries of its test framework; empty if it has none
  */
@@ -19,6 +20,7 @@ public record TestProgram(
     String name,
     Path source,
     String library,
+    List<Path> librarySources,
     String standard,
     List<Path> includeFolders,
     Optional<Pattern> framework) {

@@ -47,7 +47,7 @@ final class RowInstaller {
   /** What is installed has at most this share of the library's lines, and fits between these. */
   private static final double SHARE = 0.2;
 
-  private static final int LEAST_LINES = 90;
+  private static final int LEAST_LINES = 140;
   private static final int MOST_LINES = 2_000;
 
   /** A change of the library may add so many lines, or more if it is large. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -93,11 +94,15 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
                 : texts.tests(),
             place.language());
     BuildTarget target = context().sources().targets().apply(library.own.getFirst().source());
+    boolean isOfProgram =
+        Set.of(BuildTarget.Kind.PROGRAM, BuildTarget.Kind.EXAMPLE, BuildTarget.Kind.TEST)
+            .contains(target.kind());
     TestProgram test =
         new TestProgram(
             place.program(),
             place.file(),
-            target.kind() == BuildTarget.Kind.PROGRAM ? "" : target.name(),
+            isOfProgram ? "" : target.name(),
+            isOfProgram ? sources() : List.of(),
             standard(),
             includeFolders(),
             Optional.of(framework.libraries()).filter(_ -> !framework.equals(RowFramework.NONE)));
@@ -141,6 +146,15 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
     throw RowInstaller.failure("the project's build fails with them: " + error);
   }
 
+  private List<Path> sources() {
+    return library.files.stream()
+        .filter(it -> !it.hasMain())
+        .flatMap(it -> it.sources().stream())
+        .map(it -> it.file())
+        .filter(it -> !HeaderHosts.isHost(it))
+        .toList();
+  }
+
   /** A rule for Make, which builds the test from the library's sources. */
   private String command() {
     List<String> words = new ArrayList<>();
@@ -155,12 +169,7 @@ record RowRegistration(OpenLibrary library, InstallPlace place, ProjectTexts tex
       words.add("-std=gnu" + place.language().label().substring(1) + standard());
     }
     words.add(place.file().toString());
-    library.files.stream()
-        .filter(it -> !it.hasMain())
-        .flatMap(it -> it.sources().stream())
-        .filter(it -> !HeaderHosts.isHost(it.file()))
-        .forEach(it -> words.add(it.file().toString()));
-
+    sources().forEach(it -> words.add(it.toString()));
     words.addAll(library.program().libraries());
     words.addAll(List.of("-lm", "-o", place.program()));
     return "check-%s-rows:\n\t%s %s\n\t./%s\n"
