@@ -327,7 +327,8 @@ public final class RowPrinter {
             new RowSheet.Piece(
                 name,
                 "",
-                ("#define %s(...) do {\n%s".formatted(name, RowSheet.indented(statements)))
+                "#define %s(...) do {\n%s"
+                        .formatted(name, RowSheet.indented(statements))
                         .replace("\n", " \\\n")
                     + "} while (0)\n"));
   }
