@@ -107,6 +107,7 @@ int st_full(struct st *);
     edit("list.c", "31337 ? 1 : 0", "31337 ? 2 : 0");
     file("list.c", text("list.c") + "void list_push(struct list *l) { list_add(l, 0); }\n");
     assertThat(run("--strengthen=off", "--deterministic")).as(said()).isNotZero();
-    assertThat(project().findValues("changes").toString()).contains("list_oldest", "oldest=2", "oldest=1");
+    assertThat(project().findValues("changes").toString())
+        .contains("list_oldest", "oldest=2", "oldest=1");
   }
 }
