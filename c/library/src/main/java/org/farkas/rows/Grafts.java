@@ -77,7 +77,7 @@ record Grafts(List<Signature> signatures, SplittableRandom random) {
     }
 
     double share =
-        MOST_LISTS / Math.max(1.0, sites.stream().mapToLong(it -> it.choices.size()).sum());
+        MOST_LISTS / Math.max(1.0, sites.stream().mapToDouble(it -> it.choices.size()).sum());
     List<List<Step>> all = new ArrayList<>();
     for (Site site : sites) {
       site.choices.stream()

@@ -299,7 +299,7 @@ public final class RowFinder {
     List<Row> order = rowsOf(picksOf(rows));
     Iterator<Optional<Row>> killers =
         subject.kill(order.stream().map(Row::steps).toList(), millis).iterator();
-    Map<Row, List<Integer>> credits = new IdentityHashMap<>();
+    IdentityHashMap<Row, List<Integer>> credits = new IdentityHashMap<>();
     order.forEach(row -> killers.next().ifPresent(it -> credits.put(row, it.kills())));
     Set<Integer> moved =
         credits.values().stream().flatMap(List::stream).collect(Collectors.toSet());

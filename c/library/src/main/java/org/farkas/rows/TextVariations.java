@@ -36,7 +36,8 @@ record TextVariations(Vocabulary vocabulary, SplittableRandom random) {
   /** Shorter samples are more likely. */
   String sample() {
     List<String> all = vocabulary.samples.isEmpty() ? Vocabulary.PLAIN_WORDS : vocabulary.samples;
-    return all.get(Math.min(random.nextInt(all.size()), random.nextInt(all.size())));
+    int first = random.nextInt(all.size());
+    return all.get(Math.min(first, random.nextInt(all.size())));
   }
 
   /** A number of the sources or one beside it, or a neighbour of the given one. */

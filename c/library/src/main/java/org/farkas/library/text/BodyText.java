@@ -189,7 +189,7 @@ final class BodyText {
     if (argument.mode() == Argument.Mode.ITEM) {
       return Long.toString(argument.value());
     } else if (argument.mode() == Argument.Mode.IN_FILE
-        || parameter.role().compareTo(Role.LENGTH) > 0 && parameter.role() != Role.CELL) {
+        || (parameter.role().compareTo(Role.LENGTH) > 0 && parameter.role() != Role.CELL)) {
       String text = ValueText.string(argument.data());
       return sized.contains(place) ? "BYTES(" + text + ")" : text;
     }
@@ -237,7 +237,7 @@ final class BodyText {
     }
     shows.stream()
         .filter(it -> !it.place().equals(result))
-        .sorted(Comparator.comparing(it -> it.place().part()))
+        .sorted(Comparator.comparingInt(it -> it.place().part()))
         .flatMap(
             it ->
                 text(it)

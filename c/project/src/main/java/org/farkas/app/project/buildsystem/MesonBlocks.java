@@ -76,7 +76,7 @@ record MesonBlocks(Path root, Path folder, TestProgram test) {
             .matcher(text)
             .results()
             .sorted(
-                Comparator.comparing(
+                Comparator.comparingInt(
                     it -> isDependency(it) ? 1 : test.library().equals(it.group(3)) ? 0 : 2))
             .limit(MAX_TARGETS)
             .toList();

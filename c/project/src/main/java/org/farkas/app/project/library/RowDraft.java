@@ -92,7 +92,7 @@ final class RowDraft {
       Map<Integer, RowSheet.Entry> entries = entriesIn(file.text());
       // The rows after a crash get another run.
       int end = run.crashed() < 0 || round >= MAX_ROUNDS ? Integer.MAX_VALUE : run.crashed();
-      Map<RowSheet.Entry, RowSheet.Entry> kept = new IdentityHashMap<>();
+      IdentityHashMap<RowSheet.Entry, RowSheet.Entry> kept = new IdentityHashMap<>();
       entries.forEach(
           (row, entry) ->
               Optional.ofNullable(run.alone().get(row))
