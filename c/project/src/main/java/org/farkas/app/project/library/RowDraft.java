@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -22,6 +23,7 @@ import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.committed.text.Tokens;
 import org.farkas.base.DebugLog;
 import org.farkas.library.text.RowSheet;
+import org.farkas.rows.Row;
 import org.jspecify.annotations.NullMarked;
 
 /** New rows for an installed file, while builds and runs take away those that do not work. */
@@ -90,6 +92,9 @@ final class RowDraft {
       }
 
       Map<Integer, RowSheet.Entry> entries = entriesIn(file.text());
+      if (dropDisturbing(new RowLines(file.text()), entries.keySet(), run)) {
+        continue;
+      }
       // The rows after a crash get another run.
       int end = run.crashed() < 0 || round >= MAX_ROUNDS ? Integer.MAX_VALUE : run.crashed();
       IdentityHashMap<RowSheet.Entry, RowSheet.Entry> kept = new IdentityHashMap<>();
@@ -112,6 +117,35 @@ final class RowDraft {
         throw RowInstaller.failure("the results of the rows depend on their order");
       }
     }
+  }
+
+  /**
+   * A row that changes the library's variables may change the results of later rows. Such rows go
+   * first, and all new ones go if an older row still fails. Returns whether it has dropped any.
+   */
+  private boolean dropDisturbing(RowLines rows, Set<Integer> added, InstalledRuns.Result run) {
+    boolean breaksOld =
+        (run.crashed() >= 0 && !added.contains(run.crashed()))
+            || run.results().entrySet().stream()
+                .anyMatch(
+                    it ->
+                        !added.contains(it.getKey()) && !rows.expects(it.getKey(), it.getValue()));
+    boolean disturbsNew =
+        added.stream()
+            .filter(it -> run.results().containsKey(it) && run.alone().containsKey(it))
+            .anyMatch(it -> !Objects.equals(run.results().get(it), run.alone().get(it)));
+    RowSheet stateless =
+        sheet.map(it -> Optional.of(it).filter(_ -> !it.row().has(Row.Trait.KEEPS_STATE)));
+    long left = stateless.entries().count();
+    long all = sheet.entries().count();
+    // If most rows change the variables, these are rather a counter or a cache than a setting.
+    if (left < all && (breaksOld || (disturbsNew && 2 * left >= all))) {
+      sheet = stateless;
+      return true;
+    } else if (breaksOld) {
+      sheet = sheet.with(List.of());
+    }
+    return breaksOld;
   }
 
   /** Returns whether a build has warned of something new in the file or its helpers. */
