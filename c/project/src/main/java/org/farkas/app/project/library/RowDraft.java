@@ -57,8 +57,7 @@ final class RowDraft {
   private Map<Integer, RowSheet.Entry> entriesIn(String text) {
     Map<String, RowSheet.Entry> byCall = new HashMap<>();
     sheet.entries().forEach(it -> byCall.put(code(it.call()), it));
-    RowLines old = new RowLines(base.apply(warnings).text());
-    IntStream.range(0, old.size()).forEach(i -> byCall.remove(code(old.callOf(i))));
+    byCall.keySet().removeAll(oldCalls());
 
     RowLines rows = new RowLines(text);
     Map<Integer, RowSheet.Entry> all = new TreeMap<>();
@@ -67,6 +66,13 @@ final class RowDraft {
       Optional.ofNullable(byCall.remove(code(rows.callOf(i)))).ifPresent(it -> all.put(row, it));
     }
     return all;
+  }
+
+  private Set<String> oldCalls() {
+    RowLines old = new RowLines(base.apply(warnings).text());
+    return IntStream.range(0, old.size())
+        .mapToObj(i -> code(old.callOf(i)))
+        .collect(Collectors.toSet());
   }
 
   private static String code(String call) {
@@ -124,12 +130,16 @@ final class RowDraft {
    * first, and all new ones go if an older row still fails. Returns whether it has dropped any.
    */
   private boolean dropDisturbing(RowLines rows, Set<Integer> added, InstalledRuns.Result run) {
+    Set<String> oldCalls = oldCalls();
     boolean breaksOld =
-        (run.crashed() >= 0 && !added.contains(run.crashed()))
-            || run.results().entrySet().stream()
-                .anyMatch(
-                    it ->
-                        !added.contains(it.getKey()) && !rows.expects(it.getKey(), it.getValue()));
+        IntStream.range(0, rows.size())
+            .filter(i -> oldCalls.contains(code(rows.callOf(i))))
+            .anyMatch(
+                i ->
+                    i == run.crashed()
+                        || Optional.ofNullable(run.results().get(i))
+                            .filter(it -> !rows.expects(i, it))
+                            .isPresent());
     boolean disturbsNew =
         added.stream()
             .filter(it -> run.results().containsKey(it) && run.alone().containsKey(it))
