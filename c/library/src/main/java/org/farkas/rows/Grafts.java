@@ -62,7 +62,11 @@ record Grafts(List<Signature> signatures, SplittableRandom random) {
             .toList();
     List<String> pairs = given.stream().flatMap(Text::pairs).distinct().toList();
     List<Site> sites = new ArrayList<>();
+    List<String> lines = given.stream().map(Text::data).filter(it -> !it.contains("\n")).toList();
     for (Text text : textsOf(rows)) {
+      // Some formats make a list by repeating a line. What follows tells its elements apart.
+      sites.add(
+          new Site(text, 0, 0, lines.stream().map(it -> text.data + "\n" + it + "\n").toList()));
       for (int i = 0; i < text.phrases.size(); i++) {
         MatchResult each = text.phrases.get(i);
         sites.add(new Site(text, each.start(), each.end(), phrases));
@@ -88,7 +92,7 @@ record Grafts(List<Signature> signatures, SplittableRandom random) {
     return all;
   }
 
-  /** A text of one phrase has no structure. */
+  /** A text that is only a phrase has no structure. */
   private List<Text> textsOf(List<Row> rows) {
     List<Text> all = new ArrayList<>();
     for (Row row : rows) {
@@ -108,7 +112,7 @@ record Grafts(List<Signature> signatures, SplittableRandom random) {
         }
       }
     }
-    all.removeIf(it -> it.phrases.size() < 2);
+    all.removeIf(it -> it.phrases.isEmpty() || it.phrases.getFirst().group().equals(it.data));
     return all;
   }
 }

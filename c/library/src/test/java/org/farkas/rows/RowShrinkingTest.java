@@ -110,6 +110,11 @@ class RowShrinkingTest {
     assertThat(all)
         .extracting(it -> it.getFirst().arguments().getFirst().data())
         .containsExactlyInAnyOrder(
-            "[day, 2]", "[1, day]", "[1979-05-27, 2]", "[1, 1979-05-27]", "[day, 1979-05-27]");
+            "[day, 2]",
+            "[1, day]",
+            "[1979-05-27, 2]",
+            "[1, 1979-05-27]",
+            "[day, 1979-05-27]",
+            "[1, 2]\nday = 1979-05-27\n[1, 2]");
   }
 }

@@ -215,11 +215,7 @@ final class BodyText {
     Optional<Show> refusal = body.refusalAt(step.id()).filter(_ -> !code.expression().isEmpty());
     String status = refusal.isPresent() ? names.take("status") : "";
     if (refusal.isPresent()) {
-      String variable =
-          api.cpp().isPresent()
-              ? "auto " + status
-              : api.declare(operation(step.id()).result().declared(), status);
-      all.add("%s = %s;".formatted(variable, code.expression()));
+      all.add("%s %s = %s;".formatted(typeOfResult(step), status, code.expression()));
       ofResult.ifPresent(it -> all.add(ofValue(it, status) + ";"));
     } else if (!code.expression().isEmpty()) {
       all.add(
@@ -251,6 +247,13 @@ final class BodyText {
         .forEach(all::add);
     lines.add(all);
     closings.add(List.copyOf(writer.closings.subList(closed, writer.closings.size())));
+  }
+
+  /** The result of a macro has a type without a plain name. */
+  private String typeOfResult(Step step) {
+    CType type = operation(step.id()).result().declared();
+    String name = api.cpp().isPresent() ? "auto" : api.declare(type, "").strip();
+    return name.matches("[\\w ]+") ? name : type.isChar() ? "char" : "int";
   }
 
   /** What stands before the show of an output that only a successful call fills. */

@@ -45,9 +45,6 @@ public final class Libraries {
   /** In C++, the searches of single functions add little, so they get only what a stall leaves. */
   private static final double CPP_SHARE = 0.97;
 
-  /** The rows are what a user of {@code --install} keeps. */
-  private static final double INSTALLING_SHARE = 0.6;
-
   private static final String OF_PROGRAM = "_as_program_library";
   private static final long DEFAULT_MILLIS = 60_000;
   private static final long LEAST_COMPILE_MILLIS = 20_000;
@@ -191,8 +188,7 @@ public final class Libraries {
     List<ModuleSource> ofC = context.candidates(Language.C);
     List<ModuleSource> ofCpp = context.candidates(Language.CPP);
     List<ModuleSource> candidates = Stream.concat(ofC.stream(), ofCpp.stream()).toList();
-    double share =
-        ofCpp.size() > ofC.size() ? CPP_SHARE : wishes.installs() ? INSTALLING_SHARE : SHARE;
+    double share = ofCpp.size() > ofC.size() ? CPP_SHARE : SHARE;
     long millis =
         options.totalMillis().isPresent()
             ? (long) (share * options.totalMillis().getAsLong())
