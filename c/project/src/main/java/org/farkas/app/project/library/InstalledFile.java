@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.committed.text.Piece;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.NullMarked;
 /** Adds rows to the text of an installed file, and changes nothing else in it. */
 @NullMarked
 record InstalledFile(InstalledText form, String name, String text) {
+  private static final Pattern FIRST_ROW = Pattern.compile("(?m)^([ \\t]+)ROW\\(");
+
   /** A file without rows, after its start. */
   static InstalledFile empty(InstalledText form, String name, String start) {
     return new InstalledFile(form, name, start + form.withoutRows());
@@ -133,7 +136,12 @@ record InstalledFile(InstalledText form, String name, String text) {
   }
 
   private static String withRows(Piece test, RowSheet.Table table) {
-    return inserted(test, lastOf(test, "}"), RowSheet.indented(table.statements()));
+    String indent =
+        FIRST_ROW.matcher(test.text()).results().map(it -> it.group(1)).findFirst().orElse("    ");
+    return inserted(
+        test,
+        lastOf(test, "}"),
+        RowSheet.indented(table.statements()).replaceAll("(?m)^ {4}", indent));
   }
 
   private static String withRuns(Piece main, List<RowSheet.Table> tests) {

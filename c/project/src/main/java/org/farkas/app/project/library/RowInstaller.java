@@ -164,12 +164,13 @@ final class RowInstaller {
     Function<Set<String>, InstalledFile> empty =
         it -> InstalledFile.empty(form, place.name(), form.start(place.stem(), it));
     int room = room();
-    RowDraft first = draft(empty, offer, offer.rows, room);
+    List<Row> offered = withoutSettings(offer.rows);
+    RowDraft first = draft(empty, offer, offered, room);
     // Only now are the results and the project's layout known.
     int lines = InstalledFile.lines(formatter.formatted(place.file(), first.file().text()));
     RowDraft draft =
         lines > room + room / 50 && room > LEAST_LINES
-            ? draft(empty, offer, offer.rows, room * room / lines)
+            ? draft(empty, offer, offered, room * room / lines)
             : first;
     if (draft.sheet.tables().isEmpty()) {
       throw failure(
@@ -222,6 +223,24 @@ final class RowInstaller {
         registered.buildFile().map(Path::toString).orElse(""),
         registered.lines(),
         "");
+  }
+
+  /**
+   * A row that changes a global setting would change the rows after it, also those that the user
+   * adds. If most rows change the library's variables, these are its state, and the rows stay.
+   */
+  private static List<Row> withoutSettings(List<Row> rows) {
+    List<Row> others = rows.stream().filter(it -> !it.has(Row.Trait.KEEPS_STATE)).toList();
+    return 2 * others.size() >= rows.size() ? others : rows;
+  }
+
+  /** Whether a row changes the library's variables, and starts with a call that a file lacks. */
+  private boolean bringsSetting(Row row, Set<String> words) {
+    return row.has(Row.Trait.KEEPS_STATE)
+        && row.calls().stream()
+            .limit(row.calls().size() - 1L)
+            .map(it -> library.api().operations().get(it.operation()).name())
+            .anyMatch(it -> !words.contains(it.replaceFirst(".*::", "")));
   }
 
   /** Writes all files or none. */
@@ -388,7 +407,7 @@ final class RowInstaller {
     BitSet wanted = (BitSet) open.clone();
     Offer offer = source.rowsFor(wanted, Set.copyOf(uncalled)::contains);
     List<Row> rows = new ArrayList<>();
-    for (Row each : offer.rows) {
+    for (Row each : offer.rows.stream().filter(it -> !bringsSetting(it, words)).toList()) {
       if (uncalled.remove(offer.source.functionOf(each))
           || each.probe().goals().stream()
               .anyMatch(each.kills().isEmpty() ? open::get : wanted::get)) {
