@@ -142,7 +142,10 @@ class SearchPassesTest {
   void everyFileIsSweptBeforeAnyGetsAPass() {
     runProject(10_000, new Slow("a", 50, 5), new Slow("b", 5, 0), new Slow("c", 5, 0));
 
-    assertThat(log).startsWith("sweep a", "sweep b", "sweep c").contains("pass a");
+    // Passes take no real time here, so the first threads that ask may use up the budget.
+    assertThat(log)
+        .startsWith("sweep a", "sweep b", "sweep c")
+        .anyMatch(it -> it.startsWith("pass"));
   }
 
   @Test
