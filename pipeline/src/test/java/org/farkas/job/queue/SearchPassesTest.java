@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
@@ -89,6 +90,8 @@ class SearchPassesTest {
     @Override
     public void search(Budget budget, int workers) {
       log.add("pass " + name);
+      // As during a real pass, the threads of the other files get time to ask for theirs.
+      LockSupport.parkNanos(20_000_000);
       lengths.add(budget.remainingMillis());
       budget.spend(budget.remainingMillis() * 1_000_000);
       wanted = wanted.subList(Math.min(this.yield, wanted.size()), wanted.size());
@@ -142,10 +145,7 @@ class SearchPassesTest {
   void everyFileIsSweptBeforeAnyGetsAPass() {
     runProject(10_000, new Slow("a", 50, 5), new Slow("b", 5, 0), new Slow("c", 5, 0));
 
-    // Passes take no real time here, so the first threads that ask may use up the budget.
-    assertThat(log)
-        .startsWith("sweep a", "sweep b", "sweep c")
-        .anyMatch(it -> it.startsWith("pass"));
+    assertThat(log).startsWith("sweep a", "sweep b", "sweep c").contains("pass a");
   }
 
   @Test

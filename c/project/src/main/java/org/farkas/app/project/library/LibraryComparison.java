@@ -160,7 +160,7 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
   /** The text of a row with escapes, but without quotes. */
   private static String plain(String text) {
     String quoted = RowSheet.quoted(text);
-    return text.isEmpty() ? "nothing" : quoted.substring(1, quoted.length() - 1);
+    return text.isEmpty() ? "a normal return" : quoted.substring(1, quoted.length() - 1);
   }
 
   /** A row that faults in the new version must not hide the results of others. */

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -98,7 +97,7 @@ final class RowDraft {
       }
 
       Map<Integer, RowSheet.Entry> entries = entriesIn(file.text());
-      if (dropDisturbing(new RowLines(file.text()), entries.keySet(), run)) {
+      if (dropDisturbing(new RowLines(file.text()), run)) {
         continue;
       }
       // The rows after a crash get another run.
@@ -126,10 +125,10 @@ final class RowDraft {
   }
 
   /**
-   * A row that changes the library's variables may change the results of later rows. Such rows go
-   * first, and all new ones go if an older row still fails. Returns whether it has dropped any.
+   * If an older row fails beside the new ones, it drops those that change the library's variables,
+   * or else all. Returns whether it has dropped any.
    */
-  private boolean dropDisturbing(RowLines rows, Set<Integer> added, InstalledRuns.Result run) {
+  private boolean dropDisturbing(RowLines rows, InstalledRuns.Result run) {
     Set<String> oldCalls = oldCalls();
     boolean breaksOld =
         IntStream.range(0, rows.size())
@@ -140,20 +139,11 @@ final class RowDraft {
                         || Optional.ofNullable(run.results().get(i))
                             .filter(it -> !rows.expects(i, it))
                             .isPresent());
-    boolean disturbsNew =
-        added.stream()
-            .filter(it -> run.results().containsKey(it) && run.alone().containsKey(it))
-            .anyMatch(it -> !Objects.equals(run.results().get(it), run.alone().get(it)));
-    RowSheet stateless =
-        sheet.map(it -> Optional.of(it).filter(_ -> !it.row().has(Row.Trait.KEEPS_STATE)));
-    long left = stateless.entries().count();
-    long all = sheet.entries().count();
-    // If most rows change the variables, these are rather a counter or a cache than a setting.
-    if (left < all && (breaksOld || (disturbsNew && 2 * left >= all))) {
-      sheet = stateless;
-      return true;
-    } else if (breaksOld) {
-      sheet = sheet.with(List.of());
+    if (breaksOld) {
+      RowSheet stateless =
+          sheet.map(it -> Optional.of(it).filter(_ -> !it.row().has(Row.Trait.KEEPS_STATE)));
+      sheet =
+          stateless.entries().count() < sheet.entries().count() ? stateless : sheet.with(List.of());
     }
     return breaksOld;
   }
