@@ -218,6 +218,7 @@ class OneOwnerTest {
             "OldFolder",
             "OutputFolder",
             "RowInstaller",
+            "RowUpdater",
             "ScratchFolder",
             "SuiteFormatter",
             "TaskRun",

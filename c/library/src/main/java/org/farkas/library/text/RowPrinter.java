@@ -164,7 +164,7 @@ public final class RowPrinter {
     for (Row loop : rows.stream().filter(it -> !it.turns().isEmpty()).toList()) {
       BodyText text =
           new BodyText(
-              this, Body.group(loop.turns(), signatures).getFirst(), BodyText.Opening.TURN);
+              this, Body.group(loop.turns(), signatures).getFirst(), BodyParameters.Opening.TURN);
       add.accept(
           loop,
           "EACH_FAILED_ALLOCATION(%s())"
@@ -193,13 +193,15 @@ public final class RowPrinter {
     for (Row each :
         body.rows()
             .subList(0, fixture.isPresent() || statements.size() == 1 ? body.rows().size() : 0)) {
-      inline(new BodyText(this, Body.of(each, signatures), BodyText.Opening.DIFFERENCES), fixture)
+      inline(
+              new BodyText(this, Body.of(each, signatures), BodyParameters.Opening.DIFFERENCES),
+              fixture)
           .ifPresent(inline::add);
     }
     int asCalls =
         CHARACTERS_PER_LINE * (statements.size() + 4)
             + body.rows().stream()
-                .mapToInt(it -> CHARACTERS_PER_LINE / 2 + text.argumentsOf(it).length())
+                .mapToInt(it -> CHARACTERS_PER_LINE / 2 + text.parameters.argumentsOf(it).length())
                 .sum();
     if (inline.size() == body.rows().size()
         && (statements.size() <= MAX_INLINE_STATEMENTS || inline.size() == 1)
@@ -208,13 +210,16 @@ public final class RowPrinter {
       return;
     }
     List<String> all = fixture.map(it -> around(macro(it, text), statements)).orElse(statements);
-    String name = function(source.functionOf(body.sample()), text.parameters(), all);
-    body.rows().forEach(it -> add.accept(it, "%s(%s)".formatted(name, text.argumentsOf(it))));
+    String name = function(source.functionOf(body.sample()), text.parameters.declarations(), all);
+    body.rows()
+        .forEach(it -> add.accept(it, "%s(%s)".formatted(name, text.parameters.argumentsOf(it))));
   }
 
   private BodyText textOf(Body body) {
     return new BodyText(
-        this, body, target.isInstalled ? BodyText.Opening.INPUTS : BodyText.Opening.DIFFERENCES);
+        this,
+        body,
+        target.isInstalled ? BodyParameters.Opening.INPUTS : BodyParameters.Opening.DIFFERENCES);
   }
 
   private static int sizeOf(Optional<Fixture> fixture) {
