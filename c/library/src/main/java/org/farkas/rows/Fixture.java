@@ -29,8 +29,17 @@ public record Fixture(List<Step> steps, List<Step> releases, boolean isShown) {
             .filter(step -> step.sources().anyMatch(it -> it.step() < size))
             .flatMap(Step::sources)
             .collect(Collectors.toSet());
+    // A fixture that releases nothing may have lent out the memory that the row frees.
+    boolean mayFreeFixture =
+        last.isEmpty()
+            && first.stream()
+                .map(Step::released)
+                .filter(Place::isResult)
+                .flatMap(it -> row.steps().get(it.step()).sources())
+                .anyMatch(it -> it.step() < size);
     boolean fits =
         size > 0
+            && !mayFreeFixture
             && own.stream().noneMatch(Step::quiet)
             && held.stream()
                 .allMatch(it -> it.step() >= size || row.steps().get(it.step()).watches(it.part()))

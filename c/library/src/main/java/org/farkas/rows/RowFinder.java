@@ -98,7 +98,7 @@ public final class RowFinder {
 
     List<Row> rows = subject.hasMutants() ? withKills(mutantMillis) : pool.rows();
     log("mutants", start);
-    Result result = choose(rows, unpolished, millis);
+    Result result = choose(rows, new LateEffects(subject, costs, templates), unpolished, millis);
     log("the choice", start);
     return result;
   }
@@ -345,7 +345,7 @@ public final class RowFinder {
     return all;
   }
 
-  private Result choose(List<Row> rows, int unpolished, long millis) {
+  private Result choose(List<Row> rows, LateEffects effects, int unpolished, long millis) {
     List<RowChoice.Pick> picks = picksOf(rows);
     List<Row> chosen = new ArrayList<>(rowsOf(picks));
     Set<Row> isChosen = identitySet(chosen);
@@ -366,16 +366,23 @@ public final class RowFinder {
             .forEach(reached::set);
       }
     }
+    List<Row> late = effects.of(chosen, Math.max(LEAST_MILLIS / 3, millis / 8));
+    DebugLog.log("%d rows show a late effect", late.size());
+    chosen.addAll(late);
     Iterator<Boolean> varies = subject.varies(chosen.stream().map(Row::steps).toList()).iterator();
     chosen.removeIf(_ -> varies.next());
     Set<Row> stable = identitySet(chosen);
     return new Result(
         new AllocationLoops(subject).of(chosen, Math.max(LEAST_MILLIS / 3, millis / 8)),
-        rowsOf(picks).stream().filter(stable::contains).toList(),
-        picks.stream()
-            .filter(it -> it.worth() >= LEAST_WORTH && stable.contains(it.row()))
-            .map(RowChoice.Pick::row)
-            .toList(),
+        withReadable(rowsOf(picks), late, stable),
+        withReadable(
+            rowsOf(picks.stream().filter(it -> it.worth() >= LEAST_WORTH).toList()), late, stable),
         unpolished);
+  }
+
+  private List<Row> withReadable(List<Row> rows, List<Row> more, Set<Row> stable) {
+    return Stream.concat(rows.stream(), more.stream().filter(this::isReadable))
+        .filter(stable::contains)
+        .toList();
   }
 }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A call, which is made {@code times} times.
+ * A call, which is made {@code times} times. With 0, a run shows what it would without the call.
  *
  * @param id names it in a {@link Place}. In a {@link Row}, it is the step's index.
  * @param releases if it releases an object, 1 + the index of that parameter; else 0

@@ -2,6 +2,7 @@ package org.farkas.rows;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,14 @@ public final class Steps {
   /** Removes a step, and those that need its objects. */
   static List<Step> without(List<Step> steps, int index) {
     return numbered(steps.stream().filter(it -> it.id() != index).toList());
+  }
+
+  /** Moves the calls from an index on to an earlier index. */
+  static List<Step> withCallsMoved(List<Step> steps, int from, int to) {
+    List<Step> all = new ArrayList<>(steps);
+    int end = calls(steps).size();
+    Collections.rotate(all.subList(to, end), end - from);
+    return numbered(all);
   }
 
   /** A step after those that make its objects, unless these objects come from elsewhere. */

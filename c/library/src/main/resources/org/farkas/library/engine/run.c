@@ -83,6 +83,7 @@ static __attribute__((noinline)) void paint_stack(void) {
 /* Calls the library. Returns whether all repetitions have the same result. */
 static int call_thunk(struct step *step, word *result) {
   int same = 1;
+  farkas_extra.thrown = 0;
   for (int i = 0; i < step->times; i++) {
     word before = *result;
     int64_t items[MAX_PARAMETERS];
