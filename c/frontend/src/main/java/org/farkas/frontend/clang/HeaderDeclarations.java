@@ -89,7 +89,7 @@ public record HeaderDeclarations(
             try (PointerScope _ = new PointerScope();
                 TranslationUnit unit =
                     withBodies
-                        ? TranslationUnit.parse(file, arguments)
+                        ? TranslationUnit.parseAllErrors(file, arguments)
                         : TranslationUnit.parseDeclarations(file, arguments)) {
               return QueryCache.during(() -> reader.apply(unit));
             }

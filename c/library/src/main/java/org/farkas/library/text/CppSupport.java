@@ -39,6 +39,7 @@ public final class CppSupport {
       List.of(
           new Part("type", List.of("farkas_type", "farkas_const")),
           new Part("text", List.of("farkas_text")),
+          new Part("elements", List.of("farkas_elements")),
           new Part("streams", List.of("farkas_open_memory")),
           new Part("files", List.of("farkas_file_with", "farkas_give_file")),
           new Part("printed", List.of("farkas_printed")),

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.base.text.CLexer;
 import org.farkas.frontend.clang.api.CallForm;
 import org.farkas.frontend.clang.api.CallForm.Operand;
 import org.farkas.frontend.clang.api.CppInterface;
@@ -36,6 +37,9 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
   public String text() {
     StringBuilder out = new StringBuilder("\n#line 1 \"farkas_support\"\n");
     List.of("thunks", "type", "text").forEach(it -> out.append(CppSupport.part(it)));
+    if (cpp.calls().stream().anyMatch(it -> it.form() instanceof CallForm.Collected)) {
+      out.append(CppSupport.part("elements"));
+    }
     // The suite that the meter runs has the same names, and its own log.
     out.append("namespace {\n").append(CppSupport.part("calls"));
     List<CppInterface.Type> fakes = fakes();
@@ -111,13 +115,19 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
         cpp.calls().stream()
             .flatMap(it -> it.result().objectClass().stream())
             .collect(Collectors.toSet());
+    Set<String> absent =
+        cpp.classes().values().stream()
+            .filter(it -> !it.definition().isEmpty())
+            .map(it -> it.record().spelling())
+            .filter(it -> !made.contains(it))
+            .collect(Collectors.toSet());
     StringBuilder casts = new StringBuilder();
     StringBuilder texts = new StringBuilder();
     for (int i = 0; i < api.types().size(); i++) {
       PoolType each = api.types().get(i);
       String name = each.cpp().map(it -> it.record().spelling()).orElse("");
       for (int base : api.basesOf(each)) {
-        if (made.contains(name) || each.cpp().orElseThrow().definition().isEmpty()) {
+        if (CLexer.words(name).stream().noneMatch(absent::contains)) {
           casts.append(
               "if (from == %d && to == %d) return farkas_cast<%s>((%s *)object, 0);\n"
                   .formatted(i, base, api.types().get(base).type(), name));

@@ -10,15 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.PointerPointer;
 import org.bytedeco.llvm.clang.CXClientData;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXCursorVisitor;
 import org.bytedeco.llvm.clang.CXDiagnostic;
-import org.bytedeco.llvm.clang.CXDiagnosticSet;
 import org.bytedeco.llvm.clang.CXFieldVisitor;
 import org.bytedeco.llvm.clang.CXFile;
 import org.bytedeco.llvm.clang.CXIndex;
@@ -60,6 +57,12 @@ public final class TranslationUnit implements AutoCloseable {
     return new TranslationUnit(
         parse(
             ParserIndex.of(flags, 0), file, flags, CXTranslationUnit_DetailedPreprocessingRecord));
+  }
+
+  /** Parses a file without its macros, and goes on behind a missing header. */
+  public static TranslationUnit parseAllErrors(Path file, List<String> flags) {
+    return new TranslationUnit(
+        parse(ParserIndex.of(flags, 0), file, flags, CXTranslationUnit_KeepGoing));
   }
 
   /** Parses a file without its macros and the bodies of its functions, which is much quicker. */
@@ -133,6 +136,10 @@ public final class TranslationUnit implements AutoCloseable {
     }
   }
 
+  CXTranslationUnit handle() {
+    return handle;
+  }
+
   /** The names of the warnings, without {@code -W}. */
   public Set<String> warnings() {
     Set<String> names = new TreeSet<>();
@@ -189,12 +196,8 @@ public final class TranslationUnit implements AutoCloseable {
   }
 
   private static int line(CXDiagnostic error) {
-    CXDiagnosticSet notes = clang_getChildDiagnostics(error);
     List<SourceSpan> places =
-        Stream.concat(
-                Stream.of(error),
-                IntStream.range(0, clang_getNumDiagnosticsInSet(notes))
-                    .mapToObj(i -> clang_getDiagnosticInSet(notes, i)))
+        IncludeErrors.withNotes(error)
             .map(each -> OriginalText.presumed(clang_getDiagnosticLocation(each)))
             .toList();
     return places.stream()
@@ -327,7 +330,7 @@ public final class TranslationUnit implements AutoCloseable {
     return new Position(name(inFile), line[0], column[0], offset[0]);
   }
 
-  private String name(CXFile inFile) {
+  String name(CXFile inFile) {
     if (inFile.isNull()) {
       return "";
     }

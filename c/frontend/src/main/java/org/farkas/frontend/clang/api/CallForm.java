@@ -51,6 +51,9 @@ public sealed interface CallForm {
   /** Counts the elements between two iterators of an object. */
   record Range(String begin, String end) implements CallForm {}
 
+  /** Copies the elements of the range that a call returns. */
+  record Collected(CallForm call) implements CallForm {}
+
   /** An expression in which {@code $n} stands for an operand. */
   record Template(String code) implements CallForm {}
 
@@ -90,6 +93,7 @@ public sealed interface CallForm {
                   it ->
                       Matcher.quoteReplacement(
                           all.get(Integer.parseInt(it.group(1))).beforeBracket()));
+      case Collected(CallForm call) -> "farkas_elements(" + call.text(all) + ")";
       case Lambda(String code) -> "(" + code + ")";
       case Plain.PARENTHESES -> all.isEmpty() ? "" : "(" + listed(all, 0) + ")";
       case Plain.BRACES -> "{" + listed(all, 0) + "}";
@@ -111,7 +115,7 @@ public sealed interface CallForm {
   /** Whether it can be a statement without a cast to {@code void}. */
   default boolean standsAlone() {
     return switch (this) {
-      case Function _, Method _, Assignment _, Template _ -> true;
+      case Function _, Method _, Assignment _, Template _, Collected _ -> true;
       case Plain.INVOCATION, Plain.DELETION -> true;
       case Operator(String sign) ->
           sign.endsWith("=") && !List.of("==", "!=", "<=", ">=").contains(sign);

@@ -133,7 +133,7 @@ public record CppInterface(
               .toList();
       return new ContentHash()
           .add(
-              form.text(numbered)
+              (form instanceof CallForm.Collected(CallForm inner) ? inner : form).text(numbered)
                   + (result.passing() == Passing.CONSTRUCTION ? result.spelling() : ""))
           .add(
               parameters.stream()

@@ -6,7 +6,9 @@ import static org.bytedeco.llvm.global.clang.CXCursor_TemplateTypeParameter;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_getTemplateCursorKind;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,12 +25,16 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Chooses instances of a function template: those that the project's tests and examples name, and
- * those for numbers and for text. An iterator is a pointer, a point in time gets a duration, a size
- * is small, and a pack gets one argument.
+ * the first two usual ones that meet its constraints. An iterator is a pointer, a callable is a
+ * pointer to a function, a point in time gets a duration, a size is small, and a pack gets one
+ * argument.
  */
 @NullMarked
 record FunctionTemplates(CallReader calls, TemplateProbes probes) {
   private static final int MAX_INSTANCES = 8;
+  private static final int MAX_USUAL = 2;
+  private static final List<String> ANY_TYPE =
+      List.of("int", "std::string", "double", "unsigned", "std::vector<int>");
   private static final Pattern PARAMETER = Pattern.compile("(?:type|value)-parameter-\\d+-(\\d+)");
   private static final Pattern OUTER_COMMA = Pattern.compile(",(?![^<>]*>)");
   private static final Pattern ITERATOR = Pattern.compile("\\w*It\\d?|\\w*[iI]ter(at\\w*|_?\\w?)");
@@ -64,7 +70,7 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
         deduced == 0 && !used.isEmpty() ? List.of() : usual(template, Math.max(1, deduced), types);
     return Stream.concat(
             used.stream().flatMap(it -> probe(template, owner, types, it)).limit(MAX_INSTANCES),
-            usual.stream().flatMap(it -> probe(template, owner, types, it)))
+            usual.stream().flatMap(it -> probe(template, owner, types, it)).limit(MAX_USUAL))
         .toList();
   }
 
@@ -92,16 +98,43 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
     return result;
   }
 
-  /** Two lists of arguments for the first parameters. The others must have defaults. */
+  /** Lists of arguments for the first parameters. The others must have defaults. */
   private List<List<String>> usual(CXCursor template, int count, List<String> types) {
-    List<AstNode> own = parameters(template).stream().limit(count).toList();
-    return IntStream.range(0, 2)
-        .mapToObj(
-            choice ->
-                IntStream.range(0, own.size())
-                    .mapToObj(i -> choices(own.get(i), i, types).get(choice))
-                    .toList())
+    List<AstNode> own = parameters(template);
+    Map<Integer, TemplateNeeds> needs = needs(template);
+    List<List<String>> choices =
+        IntStream.range(0, count)
+            .mapToObj(
+                i ->
+                    switch (needs.get(i)) {
+                      case TemplateNeeds.Callable(String signature) ->
+                          List.of("std::add_pointer<%s>::type".formatted(signature));
+                      case TemplateNeeds.Range() -> List.of("std::vector<int>", "std::string");
+                      // The parameters that stand for auto follow the written ones, and have no
+                      // nodes.
+                      case null -> i < own.size() ? choices(own.get(i), i, types) : ANY_TYPE;
+                    })
+            .toList();
+    return IntStream.range(0, ANY_TYPE.size())
+        .mapToObj(choice -> choices.stream().map(it -> it.get(choice % it.size())).toList())
+        .distinct()
         .toList();
+  }
+
+  /** By the positions of the template's parameters. */
+  private Map<Integer, TemplateNeeds> needs(CXCursor template) {
+    List<AstNode> required = calls.required(template);
+    Map<Integer, TemplateNeeds> needs = new HashMap<>();
+    probes
+        .needs(new AstNode(calls.unit(), template, null, 0))
+        .forEach(
+            (position, need) -> {
+              if (position < required.size()) {
+                TemplateNeeds.bareParameter(required.get(position).canonicalType())
+                    .ifPresent(it -> needs.put(it, need));
+              }
+            });
+    return needs;
   }
 
   private static List<String> choices(AstNode parameter, int index, List<String> types) {
@@ -118,7 +151,7 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
           .map(it -> "std::add_pointer<%s%s>::type".formatted(qualifier, it))
           .toList();
     }
-    return List.of("int", "std::string");
+    return ANY_TYPE;
   }
 
   private Stream<CXCursor> probe(

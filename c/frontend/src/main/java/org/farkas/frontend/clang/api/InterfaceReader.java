@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -31,6 +32,7 @@ import org.farkas.frontend.clang.api.CppInterface.Passing;
 import org.farkas.frontend.clang.api.CppInterface.Value;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.IncludeErrors;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -93,9 +95,14 @@ public final class InterfaceReader {
   /**
    * The calls, or the first error in the headers.
    *
+   * @param faulty the public headers that lead to errors, each with its first message
    * @param definers the headers that define a function which only one file may have
    */
-  public record Result(CppInterface declared, Optional<String> error, Set<Path> definers) {}
+  public record Result(
+      CppInterface declared,
+      Optional<String> error,
+      Map<Path, String> faulty,
+      Set<Path> definers) {}
 
   /**
    * Reads the headers.
@@ -137,6 +144,7 @@ public final class InterfaceReader {
                 return new Result(
                     declared,
                     unit.firstError().filter(_ -> asked == 0).map(it -> it.text()),
+                    asked == 0 ? IncludeErrors.of(unit, isPublic) : Map.of(),
                     definers);
               });
       if (result.error.isPresent() || probes.count() == asked || reading == MAX_READINGS) {
@@ -184,9 +192,10 @@ public final class InterfaceReader {
   }
 
   private void add(CXCursor function, Optional<CXType> owner, List<CXCursor> overloads) {
+    ReturnedRanges ranges = new ReturnedRanges(values, probes);
     if (function.kind() != CXCursor_FunctionTemplate) {
       for (Call each : reader.of(function, new CallReader.Place(owner, overloads))) {
-        calls.add(each);
+        calls.add(ranges.collected(each, function));
         helpers.addStore(each, CppTypes.result(function));
         helpers.addRange(each, owner);
       }
@@ -194,19 +203,23 @@ public final class InterfaceReader {
     }
     for (CXCursor each : new FunctionTemplates(reader, probes).instances(function, owner)) {
       List<CXCursor> all = Stream.concat(overloads.stream(), Stream.of(each)).toList();
-      calls.addAll(reader.of(each, new CallReader.Place(owner, all)));
+      reader
+          .of(each, new CallReader.Place(owner, all))
+          .forEach(it -> calls.add(ranges.collected(it, each)));
     }
   }
 
   private void addClass(CXType type) {
     String name = ValueReader.spelled(type);
-    // The objects of a copied library are only passed on.
+    Optional<StandIn> standIn = probes.standIn(name);
+    // The objects of a copied library, and stand-ins, are only passed on.
     List<CXCursor> all =
-        declarations.isIn(clang_getTypeDeclaration(type), isOwn)
+        standIn.isEmpty() && declarations.isIn(clang_getTypeDeclaration(type), isOwn)
             ? members.functions(type)
             : List.of();
     List<CXType> bases = members.lineage(type).skip(1).filter(CppTypes::isSpellable).toList();
     bases.forEach(values::meet);
+
     classes.put(
         name,
         new CppInterface.Type(
@@ -215,7 +228,7 @@ public final class InterfaceReader {
             members.isPolymorphic(type),
             "",
             members.hides(type),
-            ""));
+            standIn.map(StandIn::definition).orElse("")));
     boolean constructs =
         declarations.isForCallers(type)
             && members.isDestructible(type)
@@ -236,7 +249,9 @@ public final class InterfaceReader {
       }
     }
     Value made = values.object("", type, Passing.CONSTRUCTION, false);
-    if (constructs && clang_Type_getSizeOf(type) > 0 && !members.declaresConstructor(type)) {
+    if (standIn.isPresent()) {
+      calls.add(Call.helper(name, Plain.PARENTHESES, made));
+    } else if (constructs && clang_Type_getSizeOf(type) > 0 && !members.declaresConstructor(type)) {
       String qualified = CppNames.qualified(clang_getTypeDeclaration(type));
       calls.add(Call.helper(qualified, Plain.BRACES, made));
       helpers.addAggregate(type, qualified);

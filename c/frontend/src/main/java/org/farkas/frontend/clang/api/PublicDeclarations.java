@@ -84,10 +84,19 @@ final class PublicDeclarations {
     CXCursor declaration = clang_getTypeDeclaration(type);
     return isInPublicHeader(declaration)
         && !Cursors.name(declaration).equals("promise_type")
+        && !isBaseOfStandIn(type)
         && (aliased.contains(ValueReader.spelled(type))
             || Cursors.scopes(declaration).stream()
                 .noneMatch(
                     it -> it.kind() == CXCursor_Namespace && Cursors.name(it).matches(INTERNAL)));
+  }
+
+  /** Such an object is only valid as a part of the stand-in. */
+  private boolean isBaseOfStandIn(CXType type) {
+    return CppTypes.arguments(type).stream()
+        .filter(it -> it.kind() == CXType_Record)
+        .flatMap(it -> probes.standIn(ValueReader.spelled(it)).stream())
+        .anyMatch(StandIn::derives);
   }
 
   private boolean takesAliasedClass(CXCursor function) {
@@ -152,7 +161,12 @@ final class PublicDeclarations {
           aliased.add(ValueReader.spelled(CppTypes.of(cursor)));
         }
       }
-      case CXCursor_ClassTemplate -> instances(node).forEach(values::meet);
+      case CXCursor_ClassTemplate -> {
+        node.children().stream()
+            .filter(it -> it.kind() == CXCursor_FunctionTemplate && CppNames.isPublic(it.cursor()))
+            .forEach(probes::study);
+        instances(node).forEach(values::meet);
+      }
       default -> {
         if (CppNames.isClass(node.kind())
             && clang_isCursorDefinition(cursor) != 0
@@ -172,7 +186,10 @@ final class PublicDeclarations {
     return CppNames.isClass(scope) || scope == CXCursor_ClassTemplate;
   }
 
-  /** That with default arguments, and those of tests and examples; else one for numbers. */
+  /**
+   * That with default arguments, and those of tests and examples; else one for a stand-in, or for
+   * numbers.
+   */
   private List<CXType> instances(AstNode template) {
     if (clang_isCursorDefinition(template.cursor()) == 0) {
       return List.of();
@@ -190,6 +207,14 @@ final class PublicDeclarations {
                 _ -> template.children().stream().anyMatch(it -> it.kind() == CXCursor_CXXMethod))
             .flatMap(it -> probes.type(name + it).stream())
             .toList();
-    return used.isEmpty() ? usual.stream().limit(1).toList() : used;
+    List<CXType> faked =
+        probes.standIn(template).stream()
+            .flatMap(it -> Stream.of(it.name(), it.instance()))
+            .flatMap(it -> probes.type("::" + it).stream())
+            .toList();
+    if (!used.isEmpty()) {
+      return used;
+    }
+    return faked.size() == 2 ? faked : usual.stream().limit(1).toList();
   }
 }

@@ -19,11 +19,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Syntax;
+import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -45,6 +48,11 @@ final class TemplateProbes {
 
   private final Map<String, Integer> numbers = new HashMap<>();
   private final Map<String, AstNode> answers = new HashMap<>();
+  private final Map<TranslationUnit.Position, Map<Integer, TemplateNeeds>> needs = new HashMap<>();
+
+  /** By the qualified names of class templates. */
+  private final SequencedMap<String, Optional<StandIn>> standIns = new LinkedHashMap<>();
+
   final Set<String> namespaces = new TreeSet<>(Set.of("std"));
 
   TemplateProbes(Collection<String> callers) {
@@ -65,6 +73,33 @@ final class TemplateProbes {
         .toList();
   }
 
+  /** Only the first reading has the bodies of templates, so its answer is kept. */
+  Map<Integer, TemplateNeeds> needs(AstNode template) {
+    study(template);
+    return needs.getOrDefault(template.unit().fileLocation(template.location()), Map.of());
+  }
+
+  /** Reads a function template whose instances a later reading will choose. */
+  void study(AstNode template) {
+    needs.computeIfAbsent(
+        template.unit().fileLocation(template.location()), _ -> TemplateNeeds.of(template));
+  }
+
+  /** The stand-in that a class template needs. The next reading has its definition. */
+  Optional<StandIn> standIn(AstNode template) {
+    return standIns.computeIfAbsent(
+        CppNames.qualified(template.cursor()),
+        _ -> StandIn.of(template).filter(it -> standIn(it.name()).isEmpty()));
+  }
+
+  Optional<StandIn> standIn(String name) {
+    return standIns().filter(it -> it.name().equals(name)).findFirst();
+  }
+
+  private Stream<StandIn> standIns() {
+    return standIns.values().stream().flatMap(Optional::stream);
+  }
+
   int count() {
     return asked.size();
   }
@@ -73,8 +108,9 @@ final class TemplateProbes {
     List<String> lines = new ArrayList<>();
     namespaces.forEach(it -> lines.add("using namespace ::" + it + ";"));
     asked.forEach((key, text) -> lines.add(text.replaceFirst("%", "probe" + numbers.get(key))));
-    return lines.stream()
-        .collect(Collectors.joining("\n", "namespace " + NAMESPACE + " {\n", "\n}\n"));
+    return standIns().map(StandIn::definition).collect(Collectors.joining())
+        + lines.stream()
+            .collect(Collectors.joining("\n", "namespace " + NAMESPACE + " {\n", "\n}\n"));
   }
 
   /** Takes the namespace of the probes in a new reading. */

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +26,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record CppHeaders(List<Path> headers, CppInterface declared) {
-  private static final int MAX_ATTEMPTS = 6;
+  /** So many headers that do not compile are named without {@code --verbose}. */
+  private static final int MAX_NAMED = 10;
 
   /**
    * Leaves out the headers that do not compile after the others. A project of one file without
@@ -61,7 +64,8 @@ record CppHeaders(List<Path> headers, CppInterface declared) {
         .map(context.root()::resolve)
         .filter(it -> !headers.contains(it))
         .forEach(headers::add);
-    for (int attempt = 1; attempt <= MAX_ATTEMPTS && !headers.isEmpty(); attempt++) {
+    Map<Path, String> faulty = new TreeMap<>();
+    while (!headers.isEmpty()) {
       InterfaceReader.Result read =
           InterfaceReader.read(
               includes(headers, it -> it),
@@ -74,16 +78,38 @@ record CppHeaders(List<Path> headers, CppInterface declared) {
         if (headers.removeIf(it -> included.contains(it) && read.definers().contains(it))) {
           continue; // the suite would define its functions again
         }
+        name(faulty, context);
         return new CppHeaders(headers, read.declared());
       }
       DebugLog.log("the public headers do not compile together: %s", read.error().get());
       String error = read.error().get();
-      if (!headers.removeIf(it -> error.contains(it + ":"))
+      faulty.putAll(read.faulty());
+      if (!headers.removeAll(read.faulty().keySet())
           && !headers.removeIf(it -> !included.contains(it))) {
         throw LibraryProgram.failure("its public headers do not compile together: " + error);
       }
     }
+    name(faulty, context);
     throw LibraryProgram.failure("it has no public header that compiles");
+  }
+
+  private static void name(Map<Path, String> faulty, LibraryContext context) {
+    List<String> lines =
+        faulty.entrySet().stream()
+            .map(
+                it ->
+                    "%s is not tested through its public calls, because it does not compile: %s"
+                        .formatted(context.root().relativize(it.getKey()), it.getValue()))
+            .toList();
+    lines.stream().limit(MAX_NAMED).forEach(it -> context.user().note("warning: " + it));
+    if (lines.size() > MAX_NAMED) {
+      context
+          .user()
+          .note(
+              "warning: %d more headers do not compile; --verbose names them"
+                  .formatted(lines.size() - MAX_NAMED));
+      lines.stream().skip(MAX_NAMED).forEach(it -> DebugLog.log("%s", it));
+    }
   }
 
   /** Those in an include folder; else those that the build installs; else all that look public. */
