@@ -61,9 +61,12 @@ public final class CppSupport {
             .collect(Collectors.joining());
     Predicate<String> isUsed =
         name -> words.contains(name) || (name.equals("farkas_record") && !fakes.isEmpty());
+    boolean sharesLog =
+        cpp.classes().entrySet().stream()
+            .anyMatch(it -> words.contains(it.getKey()) && cpp.isStandIn(it.getValue()));
     return PARTS.stream()
             .filter(it -> it.names.stream().anyMatch(isUsed))
-            .map(it -> part(it.file))
+            .map(it -> part(it.file).replace("LINKAGE ", sharesLog ? "" : "static "))
             .collect(Collectors.joining())
         + SupportText.part(
             "items", words.contains("farkas_item") || words.contains("farkas_item_number"))

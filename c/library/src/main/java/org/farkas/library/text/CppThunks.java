@@ -41,13 +41,14 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
       out.append(CppSupport.part("elements"));
     }
     // The suite that the meter runs has the same names, and its own log.
-    out.append("namespace {\n").append(CppSupport.part("calls"));
+    out.append("namespace {\n").append(CppSupport.part("calls")).append("}\n");
     List<CppInterface.Type> fakes = fakes();
     for (int i = 0; i < fakes.size(); i++) {
       out.append("#line %d \"farkas_fake\"\n".formatted(LINES_PER_FAKE * i + 1));
-      out.append(fakes.get(i).definition());
+      String definition = fakes.get(i).definition();
+      out.append(cpp.isStandIn(fakes.get(i)) ? definition : "namespace { " + definition + "}\n");
     }
-    out.append("}\n#line 1 \"farkas_support\"\n").append(classifier());
+    out.append("#line 1 \"farkas_support\"\n").append(classifier());
     List<String> names = new ArrayList<>();
     out.append("#line 1 \"farkas_thunk\"\n");
     for (Call each : cpp.calls()) {

@@ -11,7 +11,8 @@ enum { MAX_KEPT_TEXT = 1 << 16 };
 
 EXPORTED struct thunk_extra farkas_extra;
 EXPORTED long farkas_lengths[MAX_LENGTHS];
-EXPORTED char farkas_log[LOG_BYTES];
+/* A suite with stand-ins defines the log, and shares it with the instances that the meter runs. */
+EXPORTED __attribute__((weak)) char farkas_log[LOG_BYTES];
 
 static void *new_block(size_t size, size_t alignment, enum allocator allocator) {
   if (!checks_objects()) {

@@ -1,4 +1,4 @@
-static char farkas_log[240];
+LINKAGE char farkas_log[240];
 
 /* Returns the log, and starts a new one. */
 inline std::string farkas_calls() {

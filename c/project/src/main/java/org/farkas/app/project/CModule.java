@@ -141,6 +141,9 @@ final class CModule implements Project.Source {
       scope = new ModuleScope(List.of(file()), Map.of(), List.of());
     }
     postponed = !requestedInstances().isEmpty();
+    if (!postponed && project.measured.filter(it -> it.hasHeadersOf(source.file())).isPresent()) {
+      return Optional.of(new Project.Done(Optional.empty(), ExitStatus.DECIDED));
+    }
     return report.map(it -> ModuleStore.done(it, ExitStatus.DECIDED));
   }
 

@@ -141,6 +141,11 @@ final class MeasuredModules {
         .map(it -> it.store(name, new OpenReason.NoTime(), project.layout));
   }
 
+  /** Whether a file only includes headers, and {@link #ofHeaders} reports all their functions. */
+  boolean hasHeadersOf(Path file) {
+    return models.isHost(file);
+  }
+
   private static String place(String key) {
     return key.replaceFirst("^(.*?:\\d+:\\d+):.*", "$1");
   }

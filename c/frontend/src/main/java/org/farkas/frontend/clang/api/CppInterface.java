@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.ContentHash;
@@ -161,6 +162,16 @@ public record CppInterface(
       String text,
       Set<String> hides,
       String definition) {}
+
+  /**
+   * Whether a fake is an argument of a class template. The meter then runs the search's marked
+   * instance, so the search and the suite must have one such class, and one log.
+   */
+  public boolean isStandIn(Type fake) {
+    Pattern argument = Pattern.compile("[<, ]" + Pattern.quote(fake.record().spelling()) + "[,>]");
+    return !fake.definition().isEmpty()
+        && classes.keySet().stream().anyMatch(argument.asPredicate());
+  }
 
   /** The same, but some functions are the user's fixtures. */
   public CppInterface withFixtures(Set<String> functions) {

@@ -3,9 +3,11 @@ package org.farkas.app.project.library;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.jspecify.annotations.NullMarked;
@@ -18,15 +20,28 @@ public final class MeasuredFiles {
 
   private final Map<Path, Long> headerMillis = new HashMap<>();
 
+  private final Set<Path> hosts = new HashSet<>();
+
   void add(OpenLibrary library) {
     library.marks().forEach(it -> all.add(it.model()));
     for (LibraryFile each : library.own) {
       each.sources().forEach(it -> headerMillis.put(it.file(), library.headerMillis()));
       // The targets of a host are those of headers, which are reported under their own names.
       each.measured()
-          .filter(_ -> !HeaderHosts.isHost(each.source().file()))
-          .ifPresent(text -> each.sources().forEach(it -> byFile.put(it.file(), text.model())));
+          .ifPresent(
+              text -> {
+                if (HeaderHosts.isHost(each.source().file())) {
+                  hosts.add(each.source().file());
+                } else {
+                  each.sources().forEach(it -> byFile.put(it.file(), text.model()));
+                }
+              });
     }
+  }
+
+  /** Whether Farkas has written a file to include headers, and has measured those. */
+  public boolean isHost(Path file) {
+    return hosts.contains(file);
   }
 
   public List<MeasuredSource.Model> all() {
