@@ -89,7 +89,7 @@ public final class InterfaceReader {
     this.values = new ValueReader(unit, members::isMoveOnly, usedMembers);
     this.reader = new CallReader(unit, values);
     this.helpers = new HelperCalls(unit, values, members, calls, classes);
-    this.declarations = new PublicDeclarations(unit, isPublic, probes, values);
+    this.declarations = new PublicDeclarations(unit, isPublic, isOwn, probes, values);
   }
 
   /**

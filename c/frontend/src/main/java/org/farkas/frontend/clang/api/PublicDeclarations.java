@@ -61,9 +61,18 @@ final class PublicDeclarations {
   private final Map<String, Path> realPaths = new HashMap<>();
 
   PublicDeclarations(
-      TranslationUnit unit, Predicate<Path> isPublic, TemplateProbes probes, ValueReader values) {
+      TranslationUnit unit,
+      Predicate<Path> isPublic,
+      Predicate<Path> isOwn,
+      TemplateProbes probes,
+      ValueReader values) {
     this.unit = unit;
-    this.isPublic = isPublic;
+    // Headers that only include others publish what those declare, wherever they lie.
+    this.isPublic =
+        unit.topLevel().stream()
+                .anyMatch(it -> !Cursors.inSystemHeader(it.cursor()) && isIn(it.cursor(), isPublic))
+            ? isPublic
+            : isOwn;
     this.probes = probes;
     this.values = values;
   }

@@ -8,6 +8,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
 import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CXType_Invalid;
 import static org.bytedeco.llvm.global.clang.CX_CXXPrivate;
 import static org.bytedeco.llvm.global.clang.CX_CXXProtected;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
@@ -98,6 +99,9 @@ public final class CppNames {
   }
 
   public static String unqualified(CXType type) {
+    if (type.kind() == CXType_Invalid) {
+      return ""; // libclang would crash
+    }
     return UNQUALIFIED.of(type, () -> of(clang_getUnqualifiedType(clang_getCanonicalType(type))));
   }
 
