@@ -3,7 +3,6 @@ package org.farkas.frontend.clang.api;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXStaticCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXThisExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_NonTypeTemplateParameter;
@@ -165,9 +164,7 @@ record StandIn(String name, String instance, boolean derives, List<Method> metho
   }
 
   private static Optional<String> calledMember(AstNode node) {
-    return node.kind() == CXCursor_CallExpr && !node.children().isEmpty()
-        ? DependentMembers.name(node.child(0))
-        : Optional.empty();
+    return TemplateNeeds.isCall(node) ? DependentMembers.name(node.child(0)) : Optional.empty();
   }
 
   /** Whether it is the first use of a local number that has no value, or only zero. */

@@ -77,6 +77,20 @@ sealed interface TemplateNeeds {
     return isFirstArgumentOf("forward", whole) ? Syntax.parenthesised(whole.parent()) : whole;
   }
 
+  /** In a template, an operator that may be overloaded has the kind of a call too. */
+  static boolean isCall(AstNode node) {
+    return node.kind() == CXCursor_CallExpr
+        && !node.children().isEmpty()
+        && !node.spelling().startsWith("operator")
+        && node.children().stream()
+            .filter(it -> it.kind() == CXCursor_DeclRefExpr)
+            .flatMap(it -> it.children().stream())
+            .noneMatch(
+                it ->
+                    it.kind() == CXCursor_OverloadedDeclRef
+                        && it.spelling().startsWith("operator"));
+  }
+
   private static boolean isFirstArgumentOf(String function, AstNode use) {
     return use.parent().kind() == CXCursor_CallExpr
         && use.index() == 1
@@ -87,8 +101,7 @@ sealed interface TemplateNeeds {
 
   private static Optional<TemplateNeeds> ofUse(AstNode use) {
     AstNode parent = use.parent();
-    if ((parent.kind() == CXCursor_CallExpr && use.index() == 0)
-        || isFirstArgumentOf("invoke", use)) {
+    if ((isCall(parent) && use.index() == 0) || isFirstArgumentOf("invoke", use)) {
       return Optional.of(
           new Callable(
               parent.children().stream()
