@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Value;
-import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.jspecify.annotations.NullMarked;
@@ -19,12 +18,8 @@ record ReturnedRanges(ValueReader values, TemplateProbes probes) {
     if (!call.result().equals(Value.NOTHING) || CppTypes.result(function).kind() != CXType_Record) {
       return call;
     }
-    String begin = "std::declval<decltype(%s) &>().begin()".formatted(expression(call, function));
-    // Clang takes a faulty type for int, so only the call tells whether this is a range.
-    boolean isRange = probes.callee(begin, it -> Cursors.name(it).equals("begin")).isPresent();
     return probes
-        .type("std::vector<typename std::decay<decltype(*%s)>::type>".formatted(begin))
-        .filter(_ -> isRange)
+        .elements(expression(call, function))
         .filter(it -> !values.result(CppTypes.argument(it, 0)).equals(Value.NOTHING))
         .map(
             it ->

@@ -131,7 +131,24 @@ final class TemplateProbes {
   }
 
   Optional<CXType> anyType(String name) {
-    return ask(name, () -> "using % = " + name + ";")
+    return alias("", name);
+  }
+
+  /**
+   * A vector for the elements of an expression, if it is a range. Overloads decide that, because
+   * clang would correct a faulty call, and go on.
+   */
+  Optional<CXType> elements(String range) {
+    return alias(
+            "template <class R> void farkas_range(R &, long); template <class R> auto"
+                + " farkas_range(R &all, int) -> std::vector<typename"
+                + " std::decay<decltype(all.end(), *all.begin())>::type>; ",
+            "decltype(farkas_range(std::declval<decltype(%s) &>(), 0))".formatted(range))
+        .filter(it -> it.kind() == CXType_Record);
+  }
+
+  private Optional<CXType> alias(String declarations, String type) {
+    return ask(type, () -> declarations + "using % = " + type + ";")
         .map(it -> clang_getCanonicalType(clang_getTypedefDeclUnderlyingType(it.cursor())));
   }
 
