@@ -49,6 +49,10 @@ public record TestOutcome(
     return new TestOutcome(number, title, status, cause, List.of());
   }
 
+  public TestOutcome numbered(int other) {
+    return new TestOutcome(other, title, status, cause, differences);
+  }
+
   public boolean passed() {
     return status == Status.PASSED;
   }

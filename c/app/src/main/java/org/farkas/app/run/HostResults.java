@@ -30,6 +30,7 @@ final class HostResults {
   private final Set<String> judged = new HashSet<>();
   private TestLog log = new TestLog();
   private boolean failing;
+  private boolean started;
 
   /** The title of the test that has started. GoogleTest does not keep the order of the names. */
   private Optional<String> running = Optional.empty();
@@ -61,6 +62,7 @@ final class HostResults {
     Matcher start = START.matcher(line);
     if (start.matches()) {
       running = Optional.of(start.group(1));
+      started = true;
     }
     failing |= syntax.failure(line);
     if (verdict(syntax.skipped, line, Status.SKIPPED)
@@ -73,6 +75,11 @@ final class HostResults {
       log.add(message.group(1));
     }
     return false;
+  }
+
+  /** Whether a framework has named a test, so that the program has got past its start. */
+  boolean hasStarted() {
+    return started;
   }
 
   private boolean verdict(Pattern pattern, String line, Status status) {
@@ -88,6 +95,7 @@ final class HostResults {
     if (verdict.namedGroups().containsKey("cause")) {
       log.add(verdict.group("cause"));
     }
+    started = true;
     add(title, status == Status.DIFFERENT ? kindOfFailure() : status, "");
     return true;
   }

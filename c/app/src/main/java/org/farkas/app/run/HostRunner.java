@@ -11,6 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.app.board.BoardDriver;
 import org.farkas.app.board.Boards;
 import org.farkas.app.board.BuildStep;
@@ -87,9 +89,35 @@ final class HostRunner {
       return TestListing.all(names, Status.NOT_BUILT, failure.get());
     }
     ResultSyntax syntax = ResultSyntax.of(build);
-    HostResults results = new HostResults(syntax, names);
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(syntax.arguments(build));
+    List<TestOutcome> ended = new ArrayList<>();
+    List<String> skipping = List.of();
+    // In the sandbox, the program starts again after a test that has ended it.
+    while (true) {
+      HostResults results = new HostResults(syntax, names);
+      List<TestOutcome> outcomes =
+          run(Stream.concat(command.stream(), skipping.stream()).toList(), syntax, results);
+      List<TestOutcome> waiting =
+          outcomes.stream().filter(it -> it.status() == Status.NOT_RUN).toList();
+      outcomes.stream().filter(it -> it.status() != Status.NOT_RUN).forEach(ended::add);
+      names = waiting.stream().map(TestOutcome::title).toList();
+      skipping = ResultSyntax.skipping(build, ended.stream().map(TestOutcome::title).toList());
+      if (!contained
+          || waiting.isEmpty()
+          || skipping.isEmpty()
+          || !results.hasStarted()
+          || ended.isEmpty()
+          || ended.getLast().status() != Status.FAULT) {
+        ended.addAll(waiting);
+        return IntStream.range(0, ended.size())
+            .mapToObj(i -> ended.get(i).numbered(i + 1))
+            .toList();
+      }
+    }
+  }
+
+  private List<TestOutcome> run(List<String> command, ResultSyntax syntax, HostResults results) {
     // A suite that is stopped cannot remove its temporary folder, so that lies in the scratch
     // folder.
     Map<String, String> environment = new HashMap<>(ResultSyntax.environment());

@@ -42,6 +42,9 @@ enum ResultSyntax {
       ".*##teamcity\\[testFinished name='(?<title>.*?)'.*",
       "(?!)");
 
+  /** Linux refuses an argument of 128 KiB. */
+  private static final int MAX_ARGUMENT = 130_000;
+
   final Pattern message;
   final Pattern skipped;
   final Pattern passed;
@@ -73,6 +76,20 @@ enum ResultSyntax {
     return this == CPPUTEST
         ? List.of("-oteamcity")
         : build.catchStyle().map(CatchStyle::arguments).orElse(List.of());
+  }
+
+  /**
+   * The arguments with which a C++ framework leaves out some tests. They are empty for the other
+   * programs, and for titles that such arguments cannot hold.
+   */
+  static List<String> skipping(SuiteBuild build, List<String> titles) {
+    if (!titles.stream().allMatch(it -> it.matches("[\\w.]+"))
+        || String.join(":", titles).length() > MAX_ARGUMENT) {
+      return List.of();
+    } else if (build.libraries().contains("-lgtest")) {
+      return List.of("--gtest_filter=-" + String.join(":", titles));
+    }
+    return build.catchStyle().map(it -> it.skipping(titles)).orElse(List.of());
   }
 
   /** The variables that choose this syntax, and make every test run once. */

@@ -22,12 +22,11 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.bytedeco.javacpp.PointerScope;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
-import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.QueryCache;
+import org.farkas.frontend.clang.ast.Readings;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.declarations.DeclarationDescriber;
 import org.farkas.frontend.clang.driver.ClangTools;
@@ -69,7 +68,6 @@ public record HeaderDeclarations(
   }
 
   /** Lets a function read a file, which may have errors. */
-  @SuppressWarnings("LockOnNonEnclosingClassLiteral") // that lock lets one file be read at a time
   public static <T> T parsed(
       Path file,
       Language language,
@@ -82,19 +80,15 @@ public record HeaderDeclarations(
         List.of("-resource-dir", ClangTools.unpacked().resourceDirectory().toString()));
     arguments.addAll(
         List.of("-Wno-everything", "-ferror-limit=0", "-x", language == Language.C ? "c" : "c++"));
-    ClangTools.loadLibraries();
-    synchronized (SourceReader.class) {
-      return LargeStack.call(
-          () -> {
-            try (PointerScope _ = new PointerScope();
-                TranslationUnit unit =
-                    withBodies
-                        ? TranslationUnit.parseAllErrors(file, arguments)
-                        : TranslationUnit.parseDeclarations(file, arguments)) {
-              return QueryCache.during(() -> reader.apply(unit));
-            }
-          });
-    }
+    return Readings.run(
+        () -> {
+          try (TranslationUnit unit =
+              withBodies
+                  ? TranslationUnit.parseAllErrors(file, arguments)
+                  : TranslationUnit.parseDeclarations(file, arguments)) {
+            return QueryCache.during(() -> reader.apply(unit));
+          }
+        });
   }
 
   private static HeaderDeclarations of(TranslationUnit unit) {

@@ -18,14 +18,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bytedeco.javacpp.PointerScope;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
-import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.ast.Readings;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
@@ -232,27 +231,22 @@ public record MeasuredSource(
    *
    * @param file holds the text, which must not define macros
    */
-  @SuppressWarnings("LockOnNonEnclosingClassLiteral") // that lock lets one file be read at a time
   public static List<MeasuredSource> readExpanded(
       Path file, List<String> flags, Set<Decision.Kind> marks, Predicate<String> measured)
       throws IOException {
     String text = Files.readString(file, StandardCharsets.ISO_8859_1);
     List<String> arguments = new ArrayList<>(flags);
     arguments.addAll(List.of("-undef", "-Wno-everything", "-ferror-limit=0", "-x", "c"));
-    ClangTools.loadLibraries();
-    synchronized (SourceReader.class) {
-      return LargeStack.call(
-          () -> {
-            try (PointerScope _ = new PointerScope();
-                TranslationUnit unit = TranslationUnit.parse(file, arguments)) {
-              OriginalText places = new OriginalText(unit, unit, _ -> text);
-              return definitions(unit).stream()
-                  .filter(node -> measured.test(DeclarationDescriber.irName(node)))
-                  .map(node -> ofFunction(file, text, places, marks, node))
-                  .toList();
-            }
-          });
-    }
+    return Readings.run(
+        () -> {
+          try (TranslationUnit unit = TranslationUnit.parse(file, arguments)) {
+            OriginalText places = new OriginalText(unit, unit, _ -> text);
+            return definitions(unit).stream()
+                .filter(node -> measured.test(DeclarationDescriber.irName(node)))
+                .map(node -> ofFunction(file, text, places, marks, node))
+                .toList();
+          }
+        });
   }
 
   private static MeasuredSource ofFunction(

@@ -5,10 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bytedeco.javacpp.PointerScope;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.BuildDependences;
-import org.farkas.frontend.clang.ast.LargeStack;
+import org.farkas.frontend.clang.ast.Readings;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangTools;
@@ -34,7 +33,6 @@ public record SourceOutline(
     List<BuildDependence> dependences,
     UserLines lines) {
   /** Reads a file as it was compiled. */
-  @SuppressWarnings("LockOnNonEnclosingClassLiteral") // The lock of the shared libclang index.
   public static SourceOutline of(Path file, PlainBitcode compiled) throws IOException {
     ClangTools tools = ClangTools.unpacked();
     Language language = Language.of(file);
@@ -48,18 +46,15 @@ public record SourceOutline(
     arguments.addAll(List.of("-w", "-x", driver.language()));
     DeclarationList list;
     List<BuildDependence> dependences = new ArrayList<>();
-    synchronized (SourceReader.class) {
-      list =
-          LargeStack.call(
-              () -> {
-                try (PointerScope _ = new PointerScope();
-                    TranslationUnit unit = TranslationUnit.parse(file, arguments)) {
-                  dependences.addAll(BuildDependences.in(unit, preprocessed, compiled.build()));
-                  return new DeclarationList(
-                      unit, language == Language.CPP, compiled.build().effectiveTypes());
-                }
-              });
-    }
+    list =
+        Readings.run(
+            () -> {
+              try (TranslationUnit unit = TranslationUnit.parse(file, arguments)) {
+                dependences.addAll(BuildDependences.in(unit, preprocessed, compiled.build()));
+                return new DeclarationList(
+                    unit, language == Language.CPP, compiled.build().effectiveTypes());
+              }
+            });
     return new SourceOutline(
         Stream.concat(list.all.stream(), MacroList.of(lines, compiled.flags()).stream()).toList(),
         list.functions,

@@ -25,9 +25,9 @@ import org.farkas.frontend.clang.ast.AddressIdioms;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.BuildDependences;
 import org.farkas.frontend.clang.ast.CTypeReader;
-import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.QueryCache;
+import org.farkas.frontend.clang.ast.Readings;
 import org.farkas.frontend.clang.ast.TargetLayouts;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.ast.TranslationUnit.MacroUse;
@@ -77,10 +77,7 @@ import org.farkas.source.language.Language;
 import org.farkas.source.marks.MarkRequest;
 import org.farkas.source.stubs.StubSummaries;
 
-/**
- * Reads a C file with libclang: its source model and its instrumented copy. One file at a time in a
- * process.
- */
+/** Reads a C file with libclang: its source model and its instrumented copy. */
 final class SourceReader {
   private static final int MAX_ROUNDS = 8;
 
@@ -268,24 +265,30 @@ final class SourceReader {
       arguments.addAll(0, List.of("-Wall", "-Wextra"));
       arguments.add(sources.isOptimistic() ? "-Wfatal-errors" : "-ferror-limit=0");
     }
-    ClangTools.loadLibraries();
     FrontEndPass.PARSE.count(preprocessed);
-    synchronized (SourceReader.class) {
-      return LargeStack.call(
-          () -> {
-            try (PointerScope _ = new PointerScope();
-                TranslationUnit.Pending original =
-                    TranslationUnit.parseAhead(file, arguments, driver.language().equals("c++"))) {
-              return readScoped(preprocessed, raw, original, reading);
-            }
-          });
-    }
+    boolean isCpp = driver.language().equals("c++");
+    // A conflict that only the parse shows costs another parse, which takes long in C++.
+    Set<String> expected =
+        isCpp
+            ? PreprocessedText.likelyConflicts(raw, driver.macros(file, sources.flagsFor(file)))
+            : Set.of();
+    return Readings.run(
+        () -> {
+          try (TranslationUnit.Pending original =
+              TranslationUnit.parseAhead(file, arguments, isCpp)) {
+            return readScoped(preprocessed, raw, expected, original, reading);
+          }
+        });
   }
 
   private <T> T readScoped(
-      Path preprocessed, String raw, TranslationUnit.Pending original, Reading<T> reading)
+      Path preprocessed,
+      String raw,
+      Set<String> expected,
+      TranslationUnit.Pending original,
+      Reading<T> reading)
       throws IOException {
-    Set<String> conflicts = new LinkedHashSet<>();
+    Set<String> conflicts = new LinkedHashSet<>(expected);
     for (int round = 0; round < MAX_ROUNDS; round++) {
       String text = PreprocessedText.of(raw, conflicts);
       RequestedInstances requested =

@@ -23,6 +23,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.frontend.clang.ast.CompilerError;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.instrument.HitMarks;
@@ -296,16 +297,20 @@ public record LibraryObject(
     return Optional.empty();
   }
 
-  /** What clang says of a file that does not compile; else empty. */
-  public static String errorsOf(Path file, List<String> flags) {
-    Path object = file.resolveSibling("none.o");
-    ToolRun run =
-        clang(
-                command(file, flags, List.of("-fsyntax-only", "-ferror-limit=0"), object),
-                object,
-                NativeBuild.CPP_TIMEOUT_MILLIS)
-            .apply(List.of());
-    return run.succeeded() ? "" : run.output() + "\n";
+  /**
+   * The errors of a file.
+   *
+   * @param scratch a folder for this check alone
+   */
+  public static List<CompilerError> errorsOf(Path file, List<String> flags, Path scratch) {
+    Path object = scratch.resolve("none.o");
+    Path errors = scratch.resolve("errors");
+    clang(
+            command(file, flags, List.of("-fsyntax-only"), object),
+            object,
+            NativeBuild.CPP_TIMEOUT_MILLIS)
+        .apply(CompilerError.storedIn(errors));
+    return CompilerError.read(errors);
   }
 
   /** Compiles a text without sanitizers; it has one byte in each char. */
@@ -360,25 +365,26 @@ public record LibraryObject(
       Path file, List<String> flags, List<String> last, Path object, long timeoutMillis) {
     List<String> command = command(file, flags, last, object);
     Function<List<String>, ToolRun> compiler = clang(command, object, timeoutMillis);
-    if (Language.of(file) == Language.C) {
-      return ObjectCache.Compiled.by(compiler, List.of());
-    }
+    return Language.of(file) == Language.C
+        ? ObjectCache.Compiled.by(compiler, List.of())
+        : cached(command, ProjectFiles.text(file, StandardCharsets.ISO_8859_1), object, compiler);
+  }
+
+  /** Takes the object that an earlier run has made of a C++ text, or else runs the compiler. */
+  static ObjectCache.Compiled cached(
+      List<String> command, String text, Path object, Function<List<String>, ToolRun> compiler) {
     // Each run has other scratch folders. The text names that of its batch.
     Pattern scratch =
         Pattern.compile(Pattern.quote(object.resolveSibling("..").normalize() + "/") + "[^/]+/");
     List<String> identity =
-        Stream.of(
-                command,
-                IGNORED.values().stream().sorted().toList(),
-                List.of(ProjectFiles.text(file, StandardCharsets.ISO_8859_1)))
+        Stream.of(command, IGNORED.values().stream().sorted().toList(), List.of(text))
             .flatMap(List::stream)
             .map(it -> scratch.matcher(it).replaceAll(""))
             .toList();
     return ObjectCache.ofUser().compile(identity, Path.of("").toAbsolutePath(), object, compiler);
   }
 
-  private static List<String> command(
-      Path file, List<String> flags, List<String> last, Path object) {
+  static List<String> command(Path file, List<String> flags, List<String> last, Path object) {
     return Stream.of(
             List.of(ClangTools.unpacked().clang().toString()),
             flags,
@@ -391,7 +397,7 @@ public record LibraryObject(
   }
 
   /** Runs a command with further flags. */
-  private static Function<List<String>, ToolRun> clang(
+  static Function<List<String>, ToolRun> clang(
       List<String> command, Path object, long timeoutMillis) {
     return more -> {
       try (var _ = Activity.COMPILERS.start()) {

@@ -1,23 +1,20 @@
 package org.farkas.library.engine;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.farkas.base.DebugLog;
-import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.frontend.clang.ast.CompilerError;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.UsageExamples;
 import org.farkas.library.text.CppThunks;
-import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.run.SymbolTable;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,14 +24,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param api has the calls that compile
  * @param text the thunks, without the headers
- * @param lostClasses those whose methods are all left out
+ * @param lostFunctions those of which no call is left
  */
 @NullMarked
 public record ThunkObject(
-    LibraryObject object, LibraryApi api, String text, Set<String> lostClasses) {
-  /** Clang reports a faulty instance of a template only for the first call that needs it. */
-  private static final int MAX_ROUNDS = 8;
-
+    LibraryObject object, LibraryApi api, String text, List<String> lostFunctions) {
   private static final int SAME_NAME_ROUND = 3;
   private static final int SAME_CLASS_ROUND = 5;
 
@@ -49,45 +43,55 @@ public record ThunkObject(
   public static ThunkObject compile(
       CppInterface declared, UsageExamples examples, Headers headers, Path scratch)
       throws IOException {
-    Path file = scratch.resolve("thunks.cpp");
-    Path object = scratch.resolve("thunks.o");
+    ThunkCompiler compiler = new ThunkCompiler(headers, scratch);
     CppInterface left = declared;
-    Set<String> lostClasses = new TreeSet<>();
     for (int round = 1; ; round++) {
       LibraryApi api = LibraryApi.of(left, examples);
       CppThunks thunks = new CppThunks(api, left, !headers.flags.contains("-fno-exceptions"));
       String text = thunks.text();
-      Files.writeString(file, headers.text + text, StandardCharsets.ISO_8859_1);
-      ObjectCache.Compiled compiled =
-          LibraryObject.expanded(
-              file,
-              headers.flags,
-              LibraryObject.ofCpp(scratch),
-              object,
-              NativeBuild.CPP_TIMEOUT_MILLIS);
-      ToolRun run = compiled.run();
-      Set<CppInterface.Call> blamed = run.succeeded() ? Set.of() : thunks.blamed(run.output());
-      if (blamed.isEmpty() || round == MAX_ROUNDS) {
-        LibraryProgram.require(run, "the calls of its headers do not compile");
+      ObjectCache.Compiled compiled = compiler.compile(text);
+      Map<CppInterface.Call, CompilerError> blamed =
+          compiled.run().succeeded() ? Map.of() : blamed(thunks, compiler);
+      if (blamed.isEmpty()) {
+        LibraryProgram.require(compiled.run(), "the calls of its headers do not compile");
         return new ThunkObject(
             new LibraryObject(
-                object, headers.marked, SymbolTable.linkageOf(object), compiled.millis()),
+                compiler.object,
+                headers.marked,
+                SymbolTable.linkageOf(compiler.object),
+                compiled.millis()),
             api,
             text,
-            lostClasses);
+            lost(declared, left));
       }
-      DebugLog.log(
-          "%d calls do not compile: %s",
-          blamed.size(),
-          run.output().lines().filter(it -> it.contains("error: ")).limit(12).toList());
-      if (round >= SAME_CLASS_ROUND) {
-        blamed.stream()
-            .filter(CppInterface.Call::isMethod)
-            .map(ThunkObject::owner)
-            .forEach(lostClasses::add);
-      }
-      left = left.without(suspects(blamed, left, round));
+      blamed.forEach(
+          (call, error) ->
+              DebugLog.log("a call of %s does not compile: %.300s", call.name(), error.text()));
+      left = left.without(suspects(blamed.keySet(), left, round));
     }
+  }
+
+  /** If no error names a call, a second compilation shows whose instances have the errors. */
+  private static Map<CppInterface.Call, CompilerError> blamed(
+      CppThunks thunks, ThunkCompiler compiler) throws IOException {
+    Map<CppInterface.Call, CompilerError> named = thunks.blamed(compiler.errors());
+    if (!named.isEmpty()) {
+      return named;
+    }
+    compiler.compile(thunks.textWithEnds());
+    return thunks.blamed(compiler.errors());
+  }
+
+  private static List<String> lost(CppInterface declared, CppInterface left) {
+    Set<String> kept =
+        left.calls().stream().map(CppInterface.Call::name).collect(Collectors.toSet());
+    return declared.calls().stream()
+        .filter(it -> it.kind() == CppInterface.Kind.FUNCTION)
+        .map(CppInterface.Call::name)
+        .filter(it -> !kept.contains(it))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static String owner(CppInterface.Call method) {
@@ -95,8 +99,8 @@ public record ThunkObject(
   }
 
   /**
-   * Many calls may need one faulty instance, and each round blames only one. So later rounds also
-   * take out the calls of the same name, and then those on the same class.
+   * Many calls may need one faulty instance, and clang reports it only for the first. So later
+   * rounds also take out the calls of the same name, and then those on the same class.
    */
   private static Set<CppInterface.Call> suspects(
       Set<CppInterface.Call> blamed, CppInterface all, int round) {

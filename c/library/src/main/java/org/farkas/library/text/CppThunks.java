@@ -1,13 +1,13 @@
 package org.farkas.library.text;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.base.text.CLexer;
 import org.farkas.frontend.clang.api.CallForm;
 import org.farkas.frontend.clang.api.CallForm.Operand;
@@ -15,6 +15,7 @@ import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
 import org.farkas.frontend.clang.api.CppInterface.Value;
+import org.farkas.frontend.clang.ast.CompilerError;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.PoolType;
 import org.farkas.source.CType;
@@ -28,13 +29,29 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
-  private static final Pattern BLAMED = Pattern.compile("(?m)^farkas_(thunk|fake):(\\d+):");
+  private static final String THUNK = "farkas_thunk";
+  private static final String FAKE = "farkas_fake";
+  private static final String END = "farkas_end";
   private static final int LINES_PER_FAKE = 10_000;
   private static final String UNCHECKED =
       "__attribute__((no_sanitize(\"address\", \"undefined\", \"coverage\"))) ";
 
   /** What follows the public headers. */
   public String text() {
+    return text("");
+  }
+
+  /**
+   * The same with an error after the instances of each thunk. Clang instantiates in the order of
+   * the uses, but forgets which thunk has led to an instance that a constexpr function needs.
+   */
+  public String textWithEnds() {
+    return "\n#line 1 \"%s\"\ntemplate <int N> void farkas_end() { static_assert(N < 0, \"\"); }"
+            .formatted(END)
+        + text("farkas_end<__LINE__>(); ");
+  }
+
+  private String text(String ending) {
     StringBuilder out = new StringBuilder("\n#line 1 \"farkas_support\"\n");
     List.of("thunks", "type", "text").forEach(it -> out.append(CppSupport.part(it)));
     if (cpp.calls().stream().anyMatch(it -> it.form() instanceof CallForm.Collected)) {
@@ -44,23 +61,24 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
     out.append("namespace {\n").append(CppSupport.part("calls")).append("}\n");
     List<CppInterface.Type> fakes = fakes();
     for (int i = 0; i < fakes.size(); i++) {
-      out.append("#line %d \"farkas_fake\"\n".formatted(LINES_PER_FAKE * i + 1));
+      out.append("#line %d \"%s\"\n".formatted(LINES_PER_FAKE * i + 1, FAKE));
       String definition = fakes.get(i).definition();
       out.append(cpp.isStandIn(fakes.get(i)) ? definition : "namespace { " + definition + "}\n");
     }
     out.append("#line 1 \"farkas_support\"\n").append(classifier());
     List<String> names = new ArrayList<>();
-    out.append("#line 1 \"farkas_thunk\"\n");
+    out.append("#line 1 \"%s\"\n".formatted(THUNK));
     for (Call each : cpp.calls()) {
       names.add("farkas_thunk" + names.size());
       out.append(
-          "%sstatic void %s(farkas_word *farkas_in, farkas_word *farkas_out) { %s }\n"
+          "%sstatic void %s(farkas_word *farkas_in, farkas_word *farkas_out) { %s %s}\n"
               .formatted(
                   UNCHECKED,
                   names.getLast(),
                   catches
                       ? "try { %s } catch (...) { farkas_classify(); }".formatted(thunk(each))
-                      : thunk(each)));
+                      : thunk(each),
+                  ending));
     }
     return out
         + "#line 1 \"farkas_support\"\nextern \"C\" {\n"
@@ -79,19 +97,33 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
         .toList();
   }
 
-  /** The calls that a compiler's messages complain of. */
-  public Set<Call> blamed(String messages) {
-    Set<Call> all = new HashSet<>();
-    for (Matcher place = BLAMED.matcher(messages); place.find(); ) {
-      int line = Integer.parseInt(place.group(2)) - 1;
-      if (place.group(1).equals("thunk")) {
-        all.add(cpp.calls().get(line));
+  /** The calls that some errors name, each with its first error. */
+  public Map<Call, CompilerError> blamed(List<CompilerError> errors) {
+    Map<Call, CompilerError> all = new LinkedHashMap<>();
+    List<CompilerError> unclaimed = new ArrayList<>();
+    for (CompilerError error : errors) {
+      List<Call> named = error.places().stream().flatMap(this::callsAt).toList();
+      if (error.places().getFirst().file().equals(END)) {
+        unclaimed.forEach(earlier -> named.forEach(it -> all.putIfAbsent(it, earlier)));
+        unclaimed.clear();
+      } else if (named.isEmpty()) {
+        unclaimed.add(error);
       } else {
-        String fake = fakes().get(line / LINES_PER_FAKE).record().spelling();
-        cpp.calls().stream().filter(it -> it.result().spelling().equals(fake)).forEach(all::add);
+        named.forEach(it -> all.putIfAbsent(it, error));
       }
     }
     return all;
+  }
+
+  private Stream<Call> callsAt(CompilerError.Place place) {
+    return switch (place.file()) {
+      case THUNK -> Stream.of(cpp.calls().get(place.line() - 1));
+      case FAKE -> {
+        String fake = fakes().get((place.line() - 1) / LINES_PER_FAKE).record().spelling();
+        yield cpp.calls().stream().filter(it -> it.result().spelling().equals(fake));
+      }
+      default -> Stream.empty();
+    };
   }
 
   private String classifier() {

@@ -75,6 +75,13 @@ public final class CatchStyle extends CppStyle {
         : List.of("--duration", "--no-colors");
   }
 
+  /** The arguments that leave out the tests with some titles. */
+  public List<String> skipping(List<String> titles) {
+    return name().equals(CATCH)
+        ? titles.stream().map("~"::concat).toList()
+        : List.of("--test-case-exclude=" + String.join(",", titles));
+  }
+
   @Override
   String folderOf(String resource) {
     return resource.endsWith(".c") ? "googletest" : "catch";

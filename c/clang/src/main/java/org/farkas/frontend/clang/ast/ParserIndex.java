@@ -4,8 +4,11 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
-import java.util.List;
-import java.util.stream.Stream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
 import org.bytedeco.llvm.clang.CXIndex;
 import org.bytedeco.llvm.global.clang;
 import org.farkas.frontend.clang.driver.ClangTools;
@@ -16,27 +19,51 @@ import org.jspecify.annotations.NullMarked;
 final class ParserIndex {
   private static final String NO_THREADS = "LIBCLANG_NOTHREADS";
 
-  private static List<CXIndex> indices = List.of();
+  /** The indexes that no thread uses, by whether they show only the file's own declarations. */
+  private static final Map<Boolean, Deque<CXIndex>> FREE = new HashMap<>();
 
   private ParserIndex() {}
 
   /**
-   * The index of one of the two threads that parse. Making an index switches libclang's crash
-   * recovery on, which would take SIGSEGV away from the JVM; it has to be switched off at once.
+   * Lends an index to one parse.
    *
-   * <p>An index for C++ excludes precompiled headers. A file's children are then the declarations
-   * that clang gives its code generator, and these include the instantiated functions.
+   * @param excludesPrecompiled a file's children are then the declarations that clang gives its
+   *     code generator, and these include the instantiated functions
    */
-  static synchronized CXIndex of(List<String> flags, int thread) {
-    if (indices.isEmpty()) {
+  static <T> T lend(boolean excludesPrecompiled, Function<CXIndex, T> parse) {
+    CXIndex index = take(excludesPrecompiled);
+    try {
+      return parse.apply(index);
+    } finally {
+      giveBack(excludesPrecompiled, index);
+    }
+  }
+
+  /**
+   * Making an index switches libclang's crash recovery on, which would take SIGSEGV away from the
+   * JVM. So all are made at once, two for each reading, and it is switched off again.
+   */
+  private static synchronized CXIndex take(boolean excludesPrecompiled) {
+    if (FREE.isEmpty()) {
       ClangTools.loadLibraries();
       if (System.getenv(NO_THREADS) == null) {
         parseInCallingThread();
       }
-      indices = Stream.of(0, 0, 1, 1).map(local -> clang.clang_createIndex(local, 0)).toList();
+      for (int i = 0; i < 2 * Readings.MOST_OPEN; i++) {
+        giveBack(false, clang.clang_createIndex(0, 0));
+        giveBack(true, clang.clang_createIndex(1, 0));
+      }
       clang.clang_toggleCrashRecovery(0);
     }
-    return indices.get((flags.contains("c++") ? 2 : 0) + thread);
+    return free(excludesPrecompiled).pop();
+  }
+
+  private static synchronized void giveBack(boolean excludesPrecompiled, CXIndex index) {
+    free(excludesPrecompiled).push(index);
+  }
+
+  private static Deque<CXIndex> free(boolean excludesPrecompiled) {
+    return FREE.computeIfAbsent(excludesPrecompiled, _ -> new ArrayDeque<>());
   }
 
   /** Otherwise libclang parses in a thread of its own, whose stack has only 8 MiB. */

@@ -54,21 +54,17 @@ public final class TranslationUnit implements AutoCloseable {
    * @throws DiagnosticException if libclang does not start
    */
   public static TranslationUnit parse(Path file, List<String> flags) {
-    return new TranslationUnit(
-        parse(
-            ParserIndex.of(flags, 0), file, flags, CXTranslationUnit_DetailedPreprocessingRecord));
+    return new TranslationUnit(parse(file, flags, CXTranslationUnit_DetailedPreprocessingRecord));
   }
 
   /** Parses a file without its macros, and goes on behind a missing header. */
   public static TranslationUnit parseAllErrors(Path file, List<String> flags) {
-    return new TranslationUnit(
-        parse(ParserIndex.of(flags, 0), file, flags, CXTranslationUnit_KeepGoing));
+    return new TranslationUnit(parse(file, flags, CXTranslationUnit_KeepGoing));
   }
 
   /** Parses a file without its macros and the bodies of its functions, which is much quicker. */
   public static TranslationUnit parseDeclarations(Path file, List<String> flags) {
-    return new TranslationUnit(
-        parse(ParserIndex.of(flags, 0), file, flags, CXTranslationUnit_SkipFunctionBodies));
+    return new TranslationUnit(parse(file, flags, CXTranslationUnit_SkipFunctionBodies));
   }
 
   /**
@@ -77,11 +73,10 @@ public final class TranslationUnit implements AutoCloseable {
    * @param asWritten whether function templates stay uninstantiated, which halves the time
    */
   public static Pending parseAhead(Path file, List<String> flags, boolean asWritten) {
-    CXIndex index = ParserIndex.of(flags, 1);
+
     int options = asWritten ? CXTranslationUnit_Incomplete : CXTranslationUnit_None;
     return new Pending(
-        Background.start(
-            "parser", LargeStack.STACK_BYTES, () -> parse(index, file, flags, options)));
+        Background.start("parser", LargeStack.STACK_BYTES, () -> parse(file, flags, options)));
   }
 
   /** A file that another thread parses. Closing it frees the unit. */
@@ -96,7 +91,7 @@ public final class TranslationUnit implements AutoCloseable {
     /** Waits for the unit. */
     public TranslationUnit unit() {
       if (unit == null) {
-        unit = new TranslationUnit(handle.result());
+        unit = new TranslationUnit(Readings.parsing(handle::result));
       }
       return unit;
     }
@@ -109,6 +104,11 @@ public final class TranslationUnit implements AutoCloseable {
         // A file that was not parsed has nothing to free, and unit() reports it.
       }
     }
+  }
+
+  private static CXTranslationUnit parse(Path file, List<String> flags, int options) {
+    return Readings.parsing(
+        () -> ParserIndex.lend(flags.contains("c++"), it -> parse(it, file, flags, options)));
   }
 
   private static CXTranslationUnit parse(

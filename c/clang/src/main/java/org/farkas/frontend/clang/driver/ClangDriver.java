@@ -122,6 +122,15 @@ public final class ClangDriver {
     }
   }
 
+  /** The definitions of all macros at the end of a file, also those of system headers. */
+  public String macros(Path file, List<String> flags) throws IOException {
+    Path output = scratch.resolve("macros.txt");
+    List<String> command = command(flags);
+    command.addAll(List.of("-E", "-dM", "-o", output.toString(), "-x", language, argument(file)));
+    run(command);
+    return Files.readString(output, StandardCharsets.ISO_8859_1);
+  }
+
   /** Preprocesses to a text without includes and macros. */
   public void expand(Path file, List<String> flags, Path output) {
     List<String> command = command(flags);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 public final class PreprocessedText {
   private static final String KEPT_INCLUDE = " /* clang -E -fkeep-system-includes */";
   private static final Pattern MACRO = Pattern.compile("#(define|undef) ([\\w$]+).*");
+  private static final Pattern OWN_NAME = Pattern.compile("(?m)^#define (\\w++) \\1$");
   private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_$][\\w$]*");
 
   private final Set<String> conflicts;
@@ -38,6 +40,22 @@ public final class PreprocessedText {
    */
   public static String of(String raw, Set<String> conflicts) {
     return new PreprocessedText(conflicts).clean(userLines(raw));
+  }
+
+  /**
+   * The macros that stand for their own names, as {@code stderr} does, and that the output names.
+   *
+   * @param definitions those of all macros, one on each line
+   */
+  public static Set<String> likelyConflicts(String raw, String definitions) {
+    Set<String> names =
+        OWN_NAME.matcher(definitions).results().map(it -> it.group(1)).collect(Collectors.toSet());
+    return userLines(raw).stream()
+        .filter(line -> !line.startsWith("#"))
+        .flatMap(line -> IDENTIFIER.matcher(line).results())
+        .map(MatchResult::group)
+        .filter(names::contains)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   /** The user's {@code #define} and {@code #undef} lines in the preprocessor's output. */

@@ -121,12 +121,12 @@ final class CppLibrary extends OpenLibrary {
               examples,
               markedHeaders(),
               context.newFolder());
-      if (!thunks.lostClasses().isEmpty()) {
+      if (!thunks.lostFunctions().isEmpty()) {
         context
             .user()
             .note(
-                "warning: test_%s calls no method of %s, because too many of them do not compile; --verbose shows why"
-                    .formatted(unit, Suggestions.listing(List.copyOf(thunks.lostClasses()))));
+                "warning: test_%s makes no call of %s, because the calls that Farkas chose do not compile; --verbose shows why"
+                    .formatted(unit, Suggestions.listing(thunks.lostFunctions())));
       }
       List<LibraryObject> objects =
           Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
@@ -171,7 +171,7 @@ final class CppLibrary extends OpenLibrary {
 
   /** The public headers with the marks of their decisions. */
   private ThunkObject.Headers markedHeaders() {
-    int firstSlot = super.marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
+    int firstSlot = LibraryFile.endSlot(files);
     return measuredHeaders
         .map(
             it ->

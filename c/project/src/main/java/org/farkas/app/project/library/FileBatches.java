@@ -6,23 +6,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.base.Budget;
-import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.text.CLexer;
 import org.farkas.base.text.Include;
 import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.frontend.clang.ast.CompilerError;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
@@ -35,19 +34,15 @@ import org.jspecify.annotations.NullMarked;
 record FileBatches(LibraryContext context) {
   private static final int LEAST_FILES = 2;
   private static final int MOST_FILES = 20;
-  private static final int MAX_ROUNDS = 2;
+
   private static final Pattern DEFINE = Pattern.compile("(?m)^\\h*#\\h*define\\h+(\\w+)");
 
   private static final Pattern CHANGES_OTHERS =
       Pattern.compile(
           "(?m)^\\h*#\\h*(undef|pragma\\h+(pack|GCC\\h+(optimize|target)))|\\bmain\\s*\\(");
 
-  /**
-   * The batches of some files, in any language.
-   *
-   * @param check limits the time for which clang checks one batch
-   */
-  List<List<ModuleSource>> of(List<ModuleSource> sources, Supplier<Optional<Budget>> check) {
+  /** The batches of some files, in any language. Their files may not compile together. */
+  List<List<ModuleSource>> of(List<ModuleSource> sources) {
     Map<Object, List<ModuleSource>> alike = new LinkedHashMap<>();
     for (ModuleSource each : sources) {
       boolean joins = Language.of(each.file()) == Language.CPP && !standsAlone(each);
@@ -61,13 +56,7 @@ record FileBatches(LibraryContext context) {
               _ -> new ArrayList<>())
           .add(each);
     }
-    return context
-        .map(
-            alike.values().stream().flatMap(it -> parts(it).stream()).toList(),
-            it -> compiling(it, check))
-        .stream()
-        .flatMap(List::stream)
-        .toList();
+    return alike.values().stream().flatMap(it -> parts(it).stream()).toList();
   }
 
   /** With counted work, the result must not depend on the number of processors. */
@@ -82,42 +71,39 @@ record FileBatches(LibraryContext context) {
         .toList();
   }
 
-  /** Takes out the files that do not compile after the others. */
-  private List<List<ModuleSource>> compiling(
-      List<ModuleSource> files, Supplier<Optional<Budget>> check) throws IOException {
-    List<List<ModuleSource>> all = new ArrayList<>();
-    List<ModuleSource> left = files;
-    for (int round = 0; round < MAX_ROUNDS && left.size() > 1; round++) {
-      Path batch = file(left);
-      List<String> flags = LibraryFile.flags(left.getFirst(), context).original();
-      String errors;
-      try {
-        errors = Deadline.within(check.get(), () -> LibraryObject.errorsOf(batch, flags));
-      } catch (Deadline.Passed _) {
-        throw LibraryFile.tooSlow();
-      }
-      Map<Boolean, List<ModuleSource>> blamed =
-          left.stream().collect(Collectors.partitioningBy(it -> isBlamed(it, errors)));
-      if (errors.isEmpty()) {
-        all.add(left);
-        return all;
-      }
-      DebugLog.log("some files of a library do not compile together: %.300s", errors);
-      blamed.getOrDefault(true, List.of()).forEach(it -> all.add(List.of(it)));
-      left = blamed.getOrDefault(false, List.of());
+  /**
+   * Smaller batches for one that cannot be read. Each file with an error stands alone. If no file
+   * has one, the batch is halved.
+   */
+  List<List<ModuleSource>> split(List<ModuleSource> batch) throws IOException {
+    Map<String, ModuleSource> byPath = new HashMap<>();
+    batch.forEach(it -> byPath.put(context.root().resolve(it.file()).toString(), it));
+    Set<ModuleSource> blamed = new HashSet<>();
+    for (CompilerError error : errorsOf(batch)) {
+      DebugLog.log("some files of a library do not compile together: %.300s", error.text());
+      error.places().stream()
+          .flatMap(it -> Stream.ofNullable(byPath.get(it.file())))
+          .findFirst()
+          .ifPresent(blamed::add);
     }
-    left.forEach(it -> all.add(List.of(it)));
-    return all;
+    if (blamed.isEmpty()) {
+      return halves(batch);
+    }
+    return Stream.concat(
+            batch.stream().filter(blamed::contains).map(List::of),
+            Stream.of(batch.stream().filter(it -> !blamed.contains(it)).toList()))
+        .filter(it -> !it.isEmpty())
+        .toList();
   }
 
-  private boolean isBlamed(ModuleSource source, String errors) {
-    String path = context.root().resolve(source.file()) + ":";
-    return errors
-        .lines()
-        .anyMatch(
-            it ->
-                (it.startsWith(path) && it.contains(" error: "))
-                    || it.startsWith("In file included from " + path));
+  static List<List<ModuleSource>> halves(List<ModuleSource> batch) {
+    return List.of(
+        batch.subList(0, batch.size() / 2), batch.subList(batch.size() / 2, batch.size()));
+  }
+
+  List<CompilerError> errorsOf(List<ModuleSource> batch) throws IOException {
+    return LibraryObject.errorsOf(
+        file(batch), LibraryFile.flags(batch.getFirst(), context).original(), context.newFolder());
   }
 
   /** Such a file may configure a header, change what follows it, or be a program. */

@@ -12,12 +12,12 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.ProjectFiles;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.frontend.clang.HeaderDeclarations;
+import org.farkas.frontend.clang.ast.CompilerError;
 import org.farkas.library.api.HeaderCode;
 import org.farkas.library.api.SystemStubs;
 import org.farkas.library.engine.Externals;
@@ -38,7 +38,6 @@ record HeaderCalls(List<FunctionInfo> functions, Map<String, Set<String>> macros
   static final HeaderCalls NONE = new HeaderCalls(List.of(), Map.of());
 
   private static final String PROBE = "farkas_macro_";
-  private static final Pattern ERROR = Pattern.compile("(?m)^farkas_probe:(\\d+):\\d+: .*error");
 
   /** The result of such code depends on where the test stands, or on how it is spelled. */
   private static final Set<String> OF_CALLER = Set.of("__FILE__", "__LINE__", "__func__", "#");
@@ -133,10 +132,10 @@ record HeaderCalls(List<FunctionInfo> functions, Map<String, Set<String>> macros
             .map(it -> it.use() + it.declaration(true))
             .collect(Collectors.joining("", start, "")));
     Set<Integer> wrongLines =
-        ERROR
-            .matcher(LibraryObject.errorsOf(file, flags))
-            .results()
-            .map(it -> Integer.parseInt(it.group(1)))
+        LibraryObject.errorsOf(file, flags, context.newFolder()).stream()
+            .map(it -> it.places().getFirst())
+            .filter(it -> it.file().equals("farkas_probe"))
+            .map(CompilerError.Place::line)
             .collect(Collectors.toSet());
     Files.writeString(
         file,

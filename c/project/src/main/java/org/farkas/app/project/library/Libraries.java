@@ -50,8 +50,8 @@ public final class Libraries {
   private static final long LEAST_COMPILE_MILLIS = 20_000;
   private static final long LEAST_PROGRAM_MILLIS = 6_000;
 
-  /** The later builds of a C++ library take about twice as long as its first compilation. */
-  private static final double CPP_COMPILE_SHARE = 1.0 / 3;
+  /** The builds of a C++ library take about four times as long as the reading of its files. */
+  private static final double CPP_READING_SHARE = 0.2;
 
   private final LibraryContext context;
   private final LibraryOptions wishes;
@@ -203,24 +203,20 @@ public final class Libraries {
       return;
     }
     context.user().status("library", "testing through the public interface");
-    Optional<Budget> compiling =
-        context.hasDeadline() && unjudged.isEmpty()
-            ? Optional.of(
-                context
-                    .whole()
-                    .slice(
-                        Math.max(
-                            ofCpp.size() > ofC.size()
-                                ? (long) (CPP_COMPILE_SHARE * options.totalMillis().orElse(0))
-                                : millis,
-                            LEAST_COMPILE_MILLIS)))
-            : Optional.empty();
-    List<LibraryFile> files = LibraryFile.of(ofC, 0, context, compiling);
+    long compileMillis =
+        ofCpp.size() > ofC.size()
+            ? (long) (CPP_READING_SHARE * options.totalMillis().orElse(0))
+            : millis;
+    LibraryCompiler compiler =
+        new LibraryCompiler(
+            context,
+            Optional.of(context.whole().slice(Math.max(compileMillis, LEAST_COMPILE_MILLIS)))
+                .filter(_ -> context.hasDeadline() && unjudged.isEmpty()));
+    List<LibraryFile> files = compiler.all(ofC, 0);
     int cSlots = LibraryFile.endSlot(files);
     List<LibraryFile> cppFiles = new ArrayList<>();
     if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
-      attempt(
-          "the C++ code", () -> cppFiles.addAll(LibraryFile.of(ofCpp, cSlots, context, compiling)));
+      attempt("the C++ code", () -> cppFiles.addAll(compiler.asManyAsFit(ofCpp, cSlots)));
     }
     DebugLog.log("the libraries are compiled after %d ms", time.elapsedMillis());
     ProjectTexts texts = new ProjectTexts(context);
@@ -275,11 +271,9 @@ public final class Libraries {
     }
     Budget time = context.time(Math.max(LEAST_PROGRAM_MILLIS, (long) (SHARE * left)));
     List<LibraryFile> files =
-        LibraryFile.of(
-            sources,
-            firstSlot,
-            context,
-            Optional.of(time).filter(_ -> context.hasDeadline() && !hasSuite));
+        new LibraryCompiler(
+                context, Optional.of(time).filter(_ -> context.hasDeadline() && !hasSuite))
+            .all(sources, firstSlot);
     long millis = Math.max(LEAST_PROGRAM_MILLIS / 2, time.remainingMillis());
     LibraryGroups.of(files, context.sources().targets())
         .forEach(

@@ -96,7 +96,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
                 .map(it -> new LibrarySearch.Allowance(mostMillis, it.millisPerTest()))
                 .orElse(LibrarySearch.Allowance.UNLIMITED),
             LibrarySearch.Yield.IGNORED),
-        LibraryFile.endSlot(library.files),
+        library.endSlot(),
         wanted,
         mutants,
         needsTest,

@@ -23,7 +23,6 @@ import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.library.api.FakeFunction;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.engine.Externals;
-import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.library.text.RowPrinter;
 import org.farkas.rows.Row;
@@ -55,13 +54,8 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
       Files.createDirectories(before.tests());
       Files.createDirectories(after.tests());
       if (language == Language.C) {
-        int slots =
-            was.stream()
-                .flatMap(it -> it.compiled().marked().stream())
-                .mapToInt(LibraryObject.Marked::endSlot)
-                .max()
-                .orElse(0);
-        List<LibraryFile> now = groups(after, language, request, slots).get(target);
+        List<LibraryFile> now =
+            groups(after, language, request, LibraryFile.endSlot(was)).get(target);
         if (now != null) {
           CLibrary.Choices choices =
               new CLibrary.Choices(
@@ -75,8 +69,7 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
       } else {
         CppLibrary old =
             new CppLibrary(unit + "_cpp", was, List.of(), PLAIN, _ -> true, texts, before);
-        List<LibraryFile> now =
-            groups(after, language, request, LibraryFile.endSlot(old.files)).get(target);
+        List<LibraryFile> now = groups(after, language, request, old.endSlot()).get(target);
         if (now != null) {
           all.add(
               new LibraryVersions(
@@ -129,7 +122,8 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
         Optional.of(context.whole().slice(context.whole().remainingMillis() / 2));
     SequencedMap<String, List<LibraryFile>> groups =
         LibraryGroups.of(
-            LibraryFile.of(sources, firstSlot, context, limit), context.sources().targets());
+            new LibraryCompiler(context, limit).all(sources, firstSlot),
+            context.sources().targets());
     groups
         .values()
         .removeIf(group -> !hasAny(group.stream().flatMap(it -> it.sources().stream()), request));
@@ -204,12 +198,7 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
       BitSet changed = seeds.slotsOf(request.edited());
       changed.or(others.slotsOf(request.edited()));
       old.program().addVersion(current.program());
-      search =
-          search.comparing(
-              Math.max(
-                  LibraryFile.endSlot(seeds.library().files),
-                  LibraryFile.endSlot(others.library().files)),
-              changed);
+      search = search.comparing(Math.max(old.endSlot(), current.endSlot()), changed);
     }
     LibrarySearch.Result found = LibrarySearch.run(old.engine(), old.api(), search);
     Predicate<Scenario> isSuspect =

@@ -219,6 +219,11 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
     return files.stream().flatMap(it -> it.compiled().marked().stream());
   }
 
+  /** The end of its slots, with those of its headers. */
+  final int endSlot() {
+    return marks().mapToInt(LibraryObject.Marked::endSlot).max().orElse(0);
+  }
+
   /** Functions whose inputs the user restricts are left to their own searches. */
   final boolean isUnrestricted(String function, Stream<ModuleSource> definers) {
     return definers
