@@ -64,31 +64,29 @@ public record HeaderDeclarations(
   }
 
   public static HeaderDeclarations read(Path file, List<String> flags) throws IOException {
-    return parsed(file, Language.C, flags, /* withBodies= */ true, HeaderDeclarations::of);
+    return parsed(file, flags, HeaderDeclarations::of);
   }
 
-  /** Lets a function read a file, which may have errors. */
-  public static <T> T parsed(
-      Path file,
-      Language language,
-      List<String> flags,
-      boolean withBodies,
-      Function<TranslationUnit, T> reader)
+  /** Lets a function read a C file, which may have errors. */
+  public static <T> T parsed(Path file, List<String> flags, Function<TranslationUnit, T> reader)
       throws IOException {
+    List<String> arguments = arguments(Language.C, flags);
+    return Readings.run(
+        () -> {
+          try (TranslationUnit unit = TranslationUnit.parseAllErrors(file, arguments)) {
+            return QueryCache.during(() -> reader.apply(unit));
+          }
+        });
+  }
+
+  /** What libclang needs to report all errors of a file, and no warning. */
+  public static List<String> arguments(Language language, List<String> flags) {
     List<String> arguments = new ArrayList<>(flags);
     arguments.addAll(
         List.of("-resource-dir", ClangTools.unpacked().resourceDirectory().toString()));
     arguments.addAll(
         List.of("-Wno-everything", "-ferror-limit=0", "-x", language == Language.C ? "c" : "c++"));
-    return Readings.run(
-        () -> {
-          try (TranslationUnit unit =
-              withBodies
-                  ? TranslationUnit.parseAllErrors(file, arguments)
-                  : TranslationUnit.parseDeclarations(file, arguments)) {
-            return QueryCache.during(() -> reader.apply(unit));
-          }
-        });
+    return arguments;
   }
 
   private static HeaderDeclarations of(TranslationUnit unit) {

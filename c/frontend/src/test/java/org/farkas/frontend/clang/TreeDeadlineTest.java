@@ -11,7 +11,6 @@ import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.base.Deadline;
 import org.farkas.frontend.clang.ast.AstNode;
-import org.farkas.source.language.Language;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,9 +21,7 @@ class TreeDeadlineTest {
   private int members(Optional<Budget> deadline) throws IOException {
     return HeaderDeclarations.parsed(
         Files.writeString(folder.resolve("point.c"), "struct point { int x, y; };"),
-        Language.C,
         List.of(),
-        /* withBodies= */ false,
         unit -> {
           AstNode point = unit.topLevel().getLast();
           return Deadline.within(deadline, () -> point.children().size());

@@ -2,11 +2,13 @@ package org.farkas.library.api;
 
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.emit.syntax.Declarators;
@@ -126,17 +128,18 @@ public record LibraryApi(
   }
 
   /** The value of a number, or of names that {@code " | "} joins. */
-  public long valueOf(String text) {
-    return valueOf(text, headers);
+  public long valueOf(String text, ApiParameter parameter) {
+    Map<String, Long> own = new HashMap<>();
+    if (parameter.pointee() instanceof CType.Enumeration type) {
+      type.constants().forEach(it -> own.put(it.name(), it.value()));
+    }
+    return valueOf(text, it -> own.getOrDefault(it, headers.constants().getOrDefault(it, 0L)));
   }
 
-  static long valueOf(String text, HeaderDeclarations headers) {
+  static long valueOf(String text, ToLongFunction<String> constants) {
     return Stream.of(text.split(" \\| ", -1))
         .mapToLong(
-            it ->
-                it.matches("-?\\d+")
-                    ? new BigInteger(it).longValue()
-                    : headers.constants().getOrDefault(it, 0L))
+            it -> it.matches("-?\\d+") ? new BigInteger(it).longValue() : constants.applyAsLong(it))
         .reduce(0, (one, other) -> one | other);
   }
 

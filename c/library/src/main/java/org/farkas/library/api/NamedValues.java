@@ -75,7 +75,10 @@ record NamedValues(HeaderDeclarations headers, UsageExamples examples) {
   private List<CType.EnumConstant> constants(Stream<String> texts) {
     return texts
         .limit(MAX_CHOICES)
-        .map(it -> new CType.EnumConstant(it, LibraryApi.valueOf(it, headers)))
+        .map(
+            it ->
+                new CType.EnumConstant(
+                    it, LibraryApi.valueOf(it, name -> headers.constants().getOrDefault(name, 0L))))
         .toList();
   }
 

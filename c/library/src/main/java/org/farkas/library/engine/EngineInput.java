@@ -302,7 +302,7 @@ final class EngineInput {
               counted,
               false,
               Place.NOWHERE,
-              fitted(api.valueOf(it.text()), parameter),
+              fitted(api.valueOf(it.text(), parameter), parameter),
               "",
               false,
               Argument.NO_SAMPLE,

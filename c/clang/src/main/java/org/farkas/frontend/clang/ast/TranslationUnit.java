@@ -1,7 +1,10 @@
 package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXTranslationUnit_ForSerialization;
+import static org.bytedeco.llvm.global.clang.clang_saveTranslationUnit;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.PointerPointer;
 import org.bytedeco.llvm.clang.CXClientData;
@@ -35,6 +39,8 @@ import org.farkas.base.SourceSpan;
  * {@link #close} frees the rest.
  */
 public final class TranslationUnit implements AutoCloseable {
+
+  private static final String PRECOMPILED = "-include-pch";
 
   private final CXTranslationUnit handle;
   private final ChildCollector childCollector = new ChildCollector();
@@ -62,9 +68,24 @@ public final class TranslationUnit implements AutoCloseable {
     return new TranslationUnit(parse(file, flags, CXTranslationUnit_KeepGoing));
   }
 
-  /** Parses a file without its macros and the bodies of its functions, which is much quicker. */
-  public static TranslationUnit parseDeclarations(Path file, List<String> flags) {
-    return new TranslationUnit(parse(file, flags, CXTranslationUnit_SkipFunctionBodies));
+  /** The same for C++ headers that later files will {@linkplain #precompileTo include}. */
+  public static TranslationUnit parseHeaders(Path file, List<String> flags) {
+    return new TranslationUnit(
+        parse(
+            file,
+            Stream.concat(flags.stream(), Stream.of("-fpch-instantiate-templates")).toList(),
+            CXTranslationUnit_KeepGoing
+                | CXTranslationUnit_Incomplete
+                | CXTranslationUnit_ForSerialization));
+  }
+
+  /** Stores parsed headers, and returns the flags with which another file starts with them. */
+  public List<String> precompileTo(Path file) throws IOException {
+    BytePointer name = new BytePointer(file.toString());
+    if (Readings.parsing(() -> clang_saveTranslationUnit(handle, name, 0)) != 0) {
+      throw new IOException("cannot write " + file);
+    }
+    return List.of(PRECOMPILED, file.toString());
   }
 
   /**
@@ -107,8 +128,9 @@ public final class TranslationUnit implements AutoCloseable {
   }
 
   private static CXTranslationUnit parse(Path file, List<String> flags, int options) {
+    boolean showsInstances = flags.contains("c++") && !flags.contains(PRECOMPILED);
     return Readings.parsing(
-        () -> ParserIndex.lend(flags.contains("c++"), it -> parse(it, file, flags, options)));
+        () -> ParserIndex.lend(showsInstances, it -> parse(it, file, flags, options)));
   }
 
   private static CXTranslationUnit parse(

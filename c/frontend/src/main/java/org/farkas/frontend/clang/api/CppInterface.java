@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * The calls that a test of a C++ library can make, and the classes of their objects.
  *
  * @param classes by their names
- * @param constants the enumerators, by their qualified names
+ * @param constants the enumerators that convert to numbers, by their qualified names
  * @param exceptions the classes that tests can expect, each before its bases
  * @param names those at file scope, which no variable may have
  */

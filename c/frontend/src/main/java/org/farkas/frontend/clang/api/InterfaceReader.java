@@ -6,37 +6,29 @@ import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
-import org.farkas.frontend.clang.HeaderDeclarations;
 import org.farkas.frontend.clang.api.CallForm.Plain;
 import org.farkas.frontend.clang.api.CppInterface.Call;
 import org.farkas.frontend.clang.api.CppInterface.Passing;
 import org.farkas.frontend.clang.api.CppInterface.Value;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
-import org.farkas.frontend.clang.ast.IncludeErrors;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
-import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -44,12 +36,7 @@ import org.jspecify.annotations.NullMarked;
  * classes that these name. A call that does not compile is for the caller to remove.
  */
 @NullMarked
-public final class InterfaceReader {
-  /** Instances of templates name further instances, and each level needs another reading. */
-  private static final int MAX_READINGS = 4;
-
-  private static final Pattern ACCESS = Pattern.compile("(?:\\.|->)(\\w++)");
-
+final class InterfaceReader {
   private static final int MAX_CLASSES = 400;
   private static final List<String> STANDARD_EXCEPTIONS =
       Stream.of(
@@ -76,7 +63,7 @@ public final class InterfaceReader {
   private final List<Call> calls = new ArrayList<>();
   private final SequencedMap<String, CppInterface.Type> classes = new LinkedHashMap<>();
 
-  private InterfaceReader(
+  InterfaceReader(
       TranslationUnit unit,
       Predicate<Path> isPublic,
       Predicate<Path> isOwn,
@@ -92,68 +79,12 @@ public final class InterfaceReader {
     this.declarations = new PublicDeclarations(unit, isPublic, isOwn, probes, values);
   }
 
-  /**
-   * The calls, or the first error in the headers.
-   *
-   * @param faulty the public headers that lead to errors, each with its first message
-   * @param definers the headers that define a function which only one file may have
-   */
-  public record Result(
-      CppInterface declared,
-      Optional<String> error,
-      Map<Path, String> faulty,
-      Set<Path> definers) {}
-
-  /**
-   * Reads the headers.
-   *
-   * @param includes the lines that include them
-   * @param isPublic whether a header with an absolute path is one of them
-   * @param isOwn whether it belongs to the project, and not to a copied library
-   * @param callers the texts of the project's tests and examples
-   */
-  public static Result read(
-      String includes,
-      List<String> flags,
-      Predicate<Path> isPublic,
-      Predicate<Path> isOwn,
-      Collection<String> callers,
-      Path scratch)
-      throws IOException {
-    TemplateProbes probes = new TemplateProbes(callers);
-    Set<String> usedMembers =
-        callers.stream()
-            .flatMap(it -> ACCESS.matcher(it).results())
-            .map(it -> it.group(1))
-            .collect(Collectors.toSet());
-    // Only the first reading has the bodies of functions, and so finds the definers.
-    Set<Path> definers = new HashSet<>();
-    for (int reading = 1; ; reading++) {
-      int asked = probes.count();
-      Result result =
-          HeaderDeclarations.parsed(
-              Files.writeString(scratch.resolve("interface.cpp"), includes + probes.text()),
-              Language.CPP,
-              flags,
-              /* withBodies= */ reading == 1,
-              unit -> {
-                InterfaceReader reader =
-                    new InterfaceReader(unit, isPublic, isOwn, probes, usedMembers);
-                CppInterface declared = reader.read();
-                definers.addAll(reader.declarations.definers);
-                return new Result(
-                    declared,
-                    unit.firstError().filter(_ -> asked == 0).map(it -> it.text()),
-                    asked == 0 ? IncludeErrors.of(unit, isPublic) : Map.of(),
-                    definers);
-              });
-      if (result.error.isPresent() || probes.count() == asked || reading == MAX_READINGS) {
-        return result;
-      }
-    }
+  /** The headers that define a function which only one file may have. */
+  Set<Path> definers() {
+    return declarations.definers;
   }
 
-  private CppInterface read() {
+  CppInterface read() {
     List<AstNode> top = unit.topLevel();
     top.stream()
         .filter(it -> it.spelling().equals(TemplateProbes.NAMESPACE))

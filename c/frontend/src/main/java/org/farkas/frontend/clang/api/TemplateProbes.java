@@ -73,7 +73,7 @@ final class TemplateProbes {
         .toList();
   }
 
-  /** Only the first reading has the bodies of templates, so its answer is kept. */
+  /** The member templates of an instance have no bodies, so the answer for their place is kept. */
   Map<Integer, TemplateNeeds> needs(AstNode template) {
     study(template);
     return needs.getOrDefault(template.unit().fileLocation(template.location()), Map.of());

@@ -9,10 +9,12 @@ import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getOffsetOfField;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
+import static org.bytedeco.llvm.global.clang.clang_EnumDecl_isScoped;
 import static org.bytedeco.llvm.global.clang.clang_Type_getAlignOf;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 
 import java.util.ArrayList;
@@ -149,7 +151,9 @@ final class ValueReader {
           it.constants().stream()
               .map(each -> new CType.EnumConstant(name + "::" + each.name(), each.value()))
               .toList();
-      all.forEach(each -> constants.put(each.name(), each.value()));
+      if (clang_EnumDecl_isScoped(clang_getTypeDeclaration(type)) == 0) {
+        all.forEach(each -> constants.put(each.name(), each.value()));
+      }
       return Optional.<CType>of(new CType.Enumeration(name, it.underlying(), all))
           .filter(_ -> CppTypes.isSpellable(type) && !name.contains("("));
     }

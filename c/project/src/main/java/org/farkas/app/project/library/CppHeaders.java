@@ -14,7 +14,7 @@ import org.farkas.app.project.scope.ProjectUsage;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.api.CppInterface;
-import org.farkas.frontend.clang.api.InterfaceReader;
+import org.farkas.frontend.clang.api.ParsedHeaders;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.text.CppSupport;
 import org.jspecify.annotations.NullMarked;
@@ -23,15 +23,16 @@ import org.jspecify.annotations.NullMarked;
  * The public headers of a C++ library, also those that none of its sources includes.
  *
  * @param headers with absolute paths
+ * @param included the project's headers that its sources include
  */
 @NullMarked
-record CppHeaders(List<Path> headers, CppInterface declared) {
+record CppHeaders(List<Path> headers, List<Path> included) {
   /** So many headers that do not compile are named without {@code --verbose}. */
   private static final int MAX_NAMED = 10;
 
   /**
-   * Leaves out the headers that do not compile after the others. A project of one file without
-   * headers is its own header, and so are the files of fixtures.
+   * Chooses the headers, which may not compile. A project of one file without headers is its own
+   * header, and so are the files of fixtures.
    */
   static CppHeaders of(
       List<LibraryFile> files,
@@ -64,28 +65,37 @@ record CppHeaders(List<Path> headers, CppInterface declared) {
         .map(context.root()::resolve)
         .filter(it -> !headers.contains(it))
         .forEach(headers::add);
+    return new CppHeaders(headers, included);
+  }
+
+  /** The headers that compile, with their calls. */
+  record Read(CppHeaders exposed, CppInterface declared) {}
+
+  /** Leaves out the headers that do not compile after the others. */
+  Read read(List<String> flags, ProjectTexts texts, LibraryContext context) throws IOException {
+    List<Path> left = new ArrayList<>(headers);
     Map<Path, String> faulty = new TreeMap<>();
-    while (!headers.isEmpty()) {
-      InterfaceReader.Result read =
-          InterfaceReader.read(
-              includes(headers, it -> it),
+    while (!left.isEmpty()) {
+      ParsedHeaders parsed =
+          new ParsedHeaders(
+              includes(left, it -> it),
               flags,
-              Set.copyOf(headers)::contains,
+              Set.copyOf(left)::contains,
               context.sources().measured(),
               texts.callers(),
               context.newFolder());
+      ParsedHeaders.FirstReading read = parsed.first();
       if (read.error().isEmpty()) {
-        if (headers.removeIf(it -> included.contains(it) && read.definers().contains(it))) {
+        if (left.removeIf(it -> included.contains(it) && read.definers().contains(it))) {
           continue; // the suite would define its functions again
         }
         name(faulty, context);
-        return new CppHeaders(headers, read.declared());
+        return new Read(new CppHeaders(left, included), parsed.declared());
       }
-      DebugLog.log("the public headers do not compile together: %s", read.error().get());
       String error = read.error().get();
+      DebugLog.log("the public headers do not compile together: %s", error);
       faulty.putAll(read.faulty());
-      if (!headers.removeAll(read.faulty().keySet())
-          && !headers.removeIf(it -> !included.contains(it))) {
+      if (!left.removeAll(read.faulty().keySet()) && !left.removeIf(it -> !included.contains(it))) {
         throw LibraryProgram.failure("its public headers do not compile together: " + error);
       }
     }

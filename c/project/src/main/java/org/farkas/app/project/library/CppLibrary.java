@@ -76,8 +76,8 @@ final class CppLibrary extends OpenLibrary {
   private record Framework(Optional<TestFramework> kind, long millis) {}
 
   /**
-   * Reads the headers, and compiles their thunks. Meanwhile, other processors compile the sources
-   * for the trial.
+   * Reads the headers, and compiles their thunks. Beside the thunks, other processors compile the
+   * sources for the trial.
    *
    * @param own the first is a C++ file
    * @param storedFramework that of the committed suite
@@ -93,28 +93,36 @@ final class CppLibrary extends OpenLibrary {
       LibraryContext context)
       throws IOException {
     super(unit, own, context);
+    CppHeaders chosen =
+        CppHeaders.of(
+            own,
+            fixtures.stream().map(LibraryOptions.Fixture::file).toList(),
+            flagsOfCalls(),
+            texts,
+            context);
+    CppHeaders.Read read;
+    // Most often all headers compile, so their decisions are read beside their calls.
+    try (Background<Optional<MeasuredSource>> ahead =
+        Background.start("headers", () -> context.run(this::readHeaders, chosen))) {
+      read = chosen.read(flagsOfCalls(), texts, context);
+      this.exposed = read.exposed();
+      this.measuredHeaders = exposed.equals(chosen) ? ahead.result() : readHeaders(exposed);
+    }
+    DebugLog.log("the headers of %s are read", unit);
+    files.removeIf(it -> exposed.headers().contains(context.root().resolve(it.source().file())));
+    CppInterface declared = withFixtures(read.declared(), fixtures);
+    this.examples =
+        new UsageExamples(
+            declared.calls().stream()
+                .map(CppInterface.Call::simpleName)
+                .collect(Collectors.toSet()),
+            declared.constants().keySet());
+    texts.callers().forEach(examples::read);
     try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
         Background<Framework> framework =
             Background.start("framework", () -> framework(storedFramework));
         PlainObjects plain =
             compile(build(unit + ".cpp", List.of(), List.of()), plainSources(), beside.path())) {
-      this.exposed =
-          CppHeaders.of(
-              own,
-              fixtures.stream().map(LibraryOptions.Fixture::file).toList(),
-              flagsOfCalls(),
-              texts,
-              context);
-      files.removeIf(it -> exposed.headers().contains(context.root().resolve(it.source().file())));
-      CppInterface declared = withFixtures(exposed.declared(), fixtures);
-      this.examples =
-          new UsageExamples(
-              declared.calls().stream()
-                  .map(CppInterface.Call::simpleName)
-                  .collect(Collectors.toSet()),
-              declared.constants().keySet());
-      texts.callers().forEach(examples::read);
-      this.measuredHeaders = readHeaders();
       this.thunks =
           ThunkObject.compile(
               declared.without(restricted(declared, wanted)),
@@ -154,12 +162,12 @@ final class CppLibrary extends OpenLibrary {
     }
   }
 
-  private Optional<MeasuredSource> readHeaders() throws IOException {
+  private Optional<MeasuredSource> readHeaders(CppHeaders headers) throws IOException {
     boolean mutates = context.options().writesSuites() && options.work().strengthen();
     return MeasuredSource.read(
         new MeasuredSource.Request(
             Files.writeString(
-                context.newFolder().resolve("headers.cpp"), exposed.preamble(it -> it)),
+                context.newFolder().resolve("headers.cpp"), headers.preamble(it -> it)),
             Language.CPP,
             forTests(LibraryFile.checkedFlags(own.getFirst().source(), context)),
             options.criterion().onRequest(),
