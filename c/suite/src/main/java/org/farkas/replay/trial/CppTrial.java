@@ -144,7 +144,10 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
             List.of(compiler, folder, build).toString(),
             _ ->
                 new VariedTrial(
-                    compilerOf(compiler, Variant.PLAIN), sample.get().file().content(), List.of()));
+                    compilerOf(compiler, Variant.PLAIN),
+                    sample.get().file().content(),
+                    List.of(),
+                    1));
     varied.noteCalls(builds.undefined);
     return varied;
   }

@@ -101,7 +101,7 @@ public record TrialSource(
    */
   public VariedTrial varied(String sample) {
     return new VariedTrial(
-        compilerOf(compilers().getFirst(), SuiteCompiler.Variant.PLAIN), sample, List.of());
+        compilerOf(compilers().getFirst(), SuiteCompiler.Variant.PLAIN), sample, List.of(), 1);
   }
 
   List<String> widthFlags() {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
+import org.farkas.base.Parallel;
 import org.farkas.base.Resources;
 import org.farkas.base.ToolRun;
 import org.farkas.replay.build.NativeBuild;
@@ -43,6 +44,7 @@ public final class VariedTrial {
 
   private final SuiteCompiler compiler;
   private final List<String> plainObjects;
+  private final int processors;
   private final ShiftedSources shifted;
   private final Set<String> variedFunctions;
   private final Set<Influence> ofBuild = EnumSet.noneOf(Influence.class);
@@ -70,7 +72,9 @@ public final class VariedTrial {
    * @param sample a program with any of the tests
    * @param plainObjects the object of each further part; empty if they are not compiled yet
    */
-  public VariedTrial(SuiteCompiler compiler, String sample, List<String> plainObjects) {
+  public VariedTrial(
+      SuiteCompiler compiler, String sample, List<String> plainObjects, int processors) {
+    this.processors = processors;
     this.compiler = compiler;
     this.plainObjects = plainObjects;
     try {
@@ -165,8 +169,7 @@ public final class VariedTrial {
   public Optional<VariedRuns> run(String text, int tests, Build build) {
     try {
       List<String> objects = new ArrayList<>();
-      for (int part = 0; part < compiler.build().parts().size(); part++) {
-        SuiteCompiler.Compiled compiled = compile(part, text, build);
+      for (SuiteCompiler.Compiled compiled : compileAll(text, build)) {
         if (!compiled.run().succeeded()) {
           return failed(compiled.run());
         }
@@ -193,6 +196,19 @@ public final class VariedTrial {
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(compiler.scratch(), e);
     }
+  }
+
+  private List<SuiteCompiler.Compiled> compileAll(String text, Build build) {
+    return Parallel.map(
+        IntStream.range(0, compiler.build().parts().size()).boxed().toList(),
+        processors,
+        part -> {
+          try {
+            return compile(part, text, build);
+          } catch (IOException e) {
+            throw NativeBuild.scratchFailure(compiler.scratch(), e);
+          }
+        });
   }
 
   private static Optional<VariedRuns> failed(ToolRun step) {

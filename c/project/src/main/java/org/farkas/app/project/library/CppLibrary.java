@@ -282,16 +282,17 @@ final class CppLibrary extends OpenLibrary {
   }
 
   /**
-   * The suite and the findings compile the headers, but use only some templates. A test takes at
-   * least a thunk's time.
+   * The suite compiles the headers, but uses only some templates. A test takes at least a thunk's
+   * time. A second trial, the varied trial and the findings together take about as long as the
+   * first trial.
    */
   @Override
   Optional<TrialCosts> trialCosts() {
     long perThunk = headerMillis() / Math.max(1, api().operations().size());
     return Optional.of(
             new TrialCosts(
-                frameworkMillis + headerMillis() * 5 / 4,
-                Math.max(perThunk, frameworkMillis / TESTS_PER_FRAMEWORK)))
+                2 * (frameworkMillis + headerMillis()),
+                2 * Math.max(perThunk, frameworkMillis / TESTS_PER_FRAMEWORK)))
         .filter(_ -> context.hasDeadline());
   }
 

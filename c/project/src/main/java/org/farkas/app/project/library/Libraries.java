@@ -43,7 +43,7 @@ public final class Libraries {
   private static final double SHARE = 0.4;
 
   /** In C++, the searches of single functions add little, so they get only what a stall leaves. */
-  private static final double CPP_SHARE = 0.97;
+  private static final double CPP_SHARE = 0.95;
 
   private static final String OF_PROGRAM = "_as_program_library";
   private static final long DEFAULT_MILLIS = 60_000;

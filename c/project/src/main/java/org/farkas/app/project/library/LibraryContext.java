@@ -5,10 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -21,6 +17,7 @@ import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Budget;
+import org.farkas.base.Parallel;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.EditableFiles;
 import org.farkas.job.project.ProjectOptions;
@@ -151,15 +148,7 @@ public record LibraryContext(
 
   /** Runs a task for each input, on all processors. */
   <T, R> List<R> map(List<T> inputs, Task<T, R> task) {
-    try (ExecutorService threads = Executors.newFixedThreadPool(options.cores())) {
-      List<CompletableFuture<R>> running =
-          inputs.stream()
-              .map(it -> CompletableFuture.supplyAsync(() -> run(task, it), threads))
-              .toList();
-      return running.stream().map(CompletableFuture::join).toList();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
+    return Parallel.map(inputs, options.cores(), it -> run(task, it));
   }
 
   <T, R> R run(Task<T, R> task, T input) {

@@ -145,7 +145,19 @@ final class LibraryRecord {
   boolean knows(String function, Scenario scenario) {
     String id = entry("", function, scenario).id();
     return section(function).all(SuiteRecord.Fact.DELETED).contains(id)
-        || section(function).entries().stream().anyMatch(it -> it.id().equals(id));
+        || section(function).entries().stream()
+            .filter(it -> it.id().equals(id))
+            .flatMap(it -> CompactScenario.read(it.scenario(), function).stream())
+            .anyMatch(it -> overloads(it).equals(overloads(scenario)));
+  }
+
+  /** Tells rows apart. Their ids do not, if they call other overloads, instances or lambdas. */
+  static String keyOf(Scenario scenario) {
+    return scenario.id() + overloads(scenario);
+  }
+
+  private static List<String> overloads(Scenario scenario) {
+    return scenario.operations().stream().map(Scenario.Operation::overload).toList();
   }
 
   /** A test has one entry for each of its rows. */

@@ -472,14 +472,17 @@ final class LibraryRun {
 
   private void add(LibrarySearch.Result found) {
     RowPrinter.Source source = found.source();
-    Set<String> scenarios = new HashSet<>();
+    Set<List<Object>> scenarios = new HashSet<>();
     List<Row> rows =
         found.rows().all().stream()
             .filter(
                 it ->
                     !it.shows().isEmpty()
                         && !record.knows(source.functionOf(it), source.scenarioOf(it)))
-            .filter(it -> scenarios.add(it.fixtureSize() + source.scenarioOf(it).id()))
+            .filter(
+                it ->
+                    scenarios.add(
+                        List.of(it.fixtureSize(), LibraryRecord.keyOf(source.scenarioOf(it)))))
             .toList();
     faults.addAll(found.faults());
     SuitePolicy.reportUnpolished(found.rows().unpolished(), context.user()::note);

@@ -50,7 +50,10 @@ final class LibraryVariation {
       if (trial == null) {
         trial =
             new VariedTrial(
-                library.plainCompiler(), printer.apply(tests.subList(0, 1)), plainObjects);
+                library.plainCompiler(),
+                printer.apply(tests.subList(0, 1)),
+                plainObjects,
+                library.context.options().cores());
         trial.noteCalls(library.callsOfHeaders());
       }
       verdicts =

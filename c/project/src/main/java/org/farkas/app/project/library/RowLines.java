@@ -14,15 +14,32 @@ import org.jspecify.annotations.NullMarked;
 /** Finds the rows in the text of a test, in any layout, and changes their expected texts. */
 @NullMarked
 final class RowLines {
-  /** It stands before code whose rows print their results in place of comparing them. */
-  static final String RECORDING =
+  private static final String PRINT =
       """
       #define FARKAS_RECORD FARKAS_PRINT
       #define FARKAS_PRINT(number, ...) do { const char *farkas_next; ROW_RUN(__VA_ARGS__); \
-      farkas_next = row_text(); fprintf(stderr, "\\n@row %d ", number); \
-      while (*farkas_next) fprintf(stderr, "%02x", *farkas_next++ & 255); \
-      fprintf(stderr, ".\\n"); fflush(stderr); } while (0)
+      farkas_next = row_text(); fprintf(FARKAS_RESULTS, "\\n@row %d ", number); \
+      while (*farkas_next) fprintf(FARKAS_RESULTS, "%02x", *farkas_next++ & 255); \
+      fprintf(FARKAS_RESULTS, ".\\n"); fflush(FARKAS_RESULTS); } while (0)
       """;
+
+  /**
+   * It stands before code whose rows print their results in place of comparing them. GoogleTest
+   * takes the standard error of a test in a process of its own, so C++ prints to a copy. It needs
+   * no header, because the suite may configure those.
+   */
+  static final String RECORDING =
+      """
+      #ifdef __cplusplus
+      int farkas_copy_file(int) __asm__("dup");
+      void *farkas_open_file(int, const char *) __asm__("fdopen");
+      static void *const farkas_results = farkas_open_file(farkas_copy_file(2), "w");
+      #define FARKAS_RESULTS static_cast<FILE *>(farkas_results)
+      #else
+      #define FARKAS_RESULTS stderr
+      #endif
+      """
+          + PRINT;
 
   private static final Pattern RESULT = Pattern.compile("@row (\\d{1,7}) ((?:[0-9a-f]{2})*+)\\.");
 

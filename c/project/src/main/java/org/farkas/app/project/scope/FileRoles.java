@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.BuildTarget.Kind;
 import org.farkas.app.project.sources.PlainFolder;
+import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.scan.HeaderText;
 import org.farkas.report.BuildReport.Reason;
 import org.jspecify.annotations.NullMarked;
@@ -32,6 +33,10 @@ public final class FileRoles {
   private static final Pattern OUTER_VENDORED_FOLDER =
       Pattern.compile("(?i)vendors?|extern(als?)?|deps|dependencies|subprojects|contrib");
 
+  private static final Pattern BUNDLED_FOLDER = Pattern.compile("(?i)bundled|extern(als?)?|deps");
+  private static final Pattern LICENCE =
+      Pattern.compile("(?i)(licen[cs]e|copying)(\\.(txt|md|rst))?");
+
   private static final int OUTER_LEVELS = 2;
 
   private static final Pattern EXAMPLE_FILE =
@@ -43,6 +48,7 @@ public final class FileRoles {
   private final Path home;
   private final Set<String> submodules;
   private final Map<Path, Boolean> buildFolders = new ConcurrentHashMap<>();
+  private final Map<Path, Boolean> bundledFolders = new ConcurrentHashMap<>();
 
   /**
    * Why a file is left out.
@@ -95,8 +101,24 @@ public final class FileRoles {
     return matches(VENDORED_FOLDER, name)
             || (outer && matches(OUTER_VENDORED_FOLDER, name))
             || submodules.contains(folder.toString())
+            || isBundled(folder)
         ? Optional.of(Reason.VENDORED)
         : Optional.empty();
+  }
+
+  /**
+   * A library installs the headers that its own need, so they lie below them. Such a folder has a
+   * name that says so, or a licence of its own.
+   */
+  private boolean isBundled(Path folder) {
+    boolean isBelowLibrary = folder.toString().matches("(?i)(.*/)?include/[^/]+/.+");
+    return isBelowLibrary
+        && bundledFolders.computeIfAbsent(
+            folder,
+            _ ->
+                matches(BUNDLED_FOLDER, String.valueOf(folder.getFileName()))
+                    || ProjectFiles.entries(home.resolve(folder)).stream()
+                        .anyMatch(it -> matches(LICENCE, String.valueOf(it.getFileName()))));
   }
 
   /** A library may have a {@code self_test.c}, and a test program may compile the code it tests. */
