@@ -21,7 +21,8 @@ enum ResultSyntax {
       ".*?not ok \\d+ - [^:]*:(?<title>.*?):test_\\w+: (?<cause>.*)"),
   /** GoogleTest and cmocka. */
   BRACKETS(
-      "(?:\\[ +(?:ERROR|LINE) +] --- |\\[  DEATH   ] |(?!\\[|Running main\\(\\)))(.*)",
+      "(?:\\[ +(?:ERROR|LINE) +] --- |\\[  DEATH   ] |(?!\\[|Running main\\(\\)|Note: Google Test"
+          + " filter))(.*)",
       ".*\\[  SKIPPED ] (?<title>.*?)(?: \\(\\d+ ms\\))?",
       ".*\\[       OK ] (?<title>.*?)(?: \\(\\d+ ms\\))?",
       ".*\\[  FAILED  ] (?<title>.*?)(?: \\(\\d+ ms\\))?"),

@@ -300,15 +300,14 @@ public record LibraryObject(
   /**
    * The errors of a file.
    *
+   * @param step {@code -E} or {@code -fsyntax-only}
    * @param scratch a folder for this check alone
    */
-  public static List<CompilerError> errorsOf(Path file, List<String> flags, Path scratch) {
+  public static List<CompilerError> errorsOf(
+      Path file, List<String> flags, String step, Path scratch) {
     Path object = scratch.resolve("none.o");
     Path errors = scratch.resolve("errors");
-    clang(
-            command(file, flags, List.of("-fsyntax-only"), object),
-            object,
-            NativeBuild.CPP_TIMEOUT_MILLIS)
+    clang(command(file, flags, List.of(step), object), object, NativeBuild.CPP_TIMEOUT_MILLIS)
         .apply(CompilerError.storedIn(errors));
     return CompilerError.read(errors);
   }

@@ -1,8 +1,10 @@
 package org.farkas.library.text;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.emit.confine.Confinement;
@@ -31,6 +33,8 @@ public record LinkedCppSuite(
               "unused-but-set-variable")
           .map("#pragma GCC diagnostic ignored \"-W%s\"\n"::formatted)
           .collect(Collectors.joining());
+
+  private static final Pattern STUB = Pattern.compile("\\bfarkas_missing\\d+\\b");
 
   private static final String PROCESSES = "#include <sys/wait.h>\n#include <unistd.h>\n";
 
@@ -73,15 +77,34 @@ public record LinkedCppSuite(
   private String stubs() {
     List<String> all = List.copyOf(missing);
     return all.stream()
-        .map(
-            it ->
-                "void farkas_missing%1$d() __asm__(\"%2$s\");\nvoid farkas_missing%1$d() { std::abort(); }\n"
-                    .formatted(all.indexOf(it) + 1, it))
+        .map(it -> stub(it, all.indexOf(it) + 1))
         .collect(
             Collectors.joining(
                 "",
                 all.isEmpty() ? "" : "/* The library calls these, but no test does. */\n",
                 all.isEmpty() ? "" : "\n"));
+  }
+
+  /** Clang lets no function have the name of a class's table or type information. */
+  private static String stub(String symbol, int number) {
+    return (symbol.startsWith("_ZT")
+            ? "extern \"C\" void farkas_missing%1$d() { std::abort(); }\n"
+                + "__asm__(\".weak %2$s; .set %2$s, farkas_missing%1$d\");\n"
+            : "void farkas_missing%1$d() __asm__(\"%2$s\");\n"
+                + "void farkas_missing%1$d() { std::abort(); }\n")
+        .formatted(number, symbol);
+  }
+
+  /** Whether a piece of a committed suite belongs to a stub. */
+  public static boolean isStub(String piece) {
+    return STUB.matcher(piece).find();
+  }
+
+  /** Whether it is the stub for a symbol that the library now defines, or no longer needs. */
+  public boolean isStaleStub(String piece) {
+    return isStub(piece)
+        && piece.contains("__asm__")
+        && Collections.disjoint(List.of(piece.split("[^\\w$]+", -1)), missing);
   }
 
   private String comparison() {

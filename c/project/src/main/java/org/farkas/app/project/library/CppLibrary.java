@@ -5,18 +5,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
+import org.farkas.app.committed.text.Piece;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
@@ -145,15 +146,22 @@ final class CppLibrary extends OpenLibrary {
       Map<String, String> replacements = Externals.ofCpp(externals, undefined);
       this.program =
           new LibraryProgram(objects, replacements, Language.CPP, linkFlags(), context.newFolder());
-      Set<String> ofSources = new TreeSet<>(undefined);
-      ofSources.removeIf(
-          it -> files.stream().noneMatch(file -> file.symbols().needed().contains(it)));
+      // Stored suites number the stubs for their sources first.
+      List<String> missing =
+          undefined.stream()
+              .sorted(
+                  Comparator.comparing(
+                          (String it) ->
+                              files.stream()
+                                  .noneMatch(file -> file.symbols().needed().contains(it)))
+                      .thenComparing(it -> it))
+              .toList();
       this.suite =
           new LinkedCppSuite(
               unit,
               framework.result().kind(),
               exposed.preamble(context.tests()::relativize),
-              ofSources);
+              missing);
       this.frameworkMillis = framework.result().millis();
       DebugLog.log(
           "%s has %d operations from %d headers; it calls %s",
@@ -260,6 +268,13 @@ final class CppLibrary extends OpenLibrary {
                 headers().stream().map(spelling))
             .map("#include \"%s\"\n"::formatted)
             .collect(Collectors.joining()));
+  }
+
+  @Override
+  Optional<SuiteText> withoutStaleStubs(SuiteText committed) {
+    return Optional.of(committed)
+        .filter(it -> it.support().map(Piece::text).anyMatch(suite::isStaleStub))
+        .map(it -> it.map(piece -> LinkedCppSuite.isStub(piece.text()) ? "" : piece.text()));
   }
 
   @Override

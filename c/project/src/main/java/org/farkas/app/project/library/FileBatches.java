@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record FileBatches(LibraryContext context) {
+  private static final String PREPROCESSING = "-E";
+  private static final String PARSING = "-fsyntax-only";
   private static final int LEAST_FILES = 2;
   private static final int MOST_FILES = 20;
 
@@ -76,15 +79,16 @@ record FileBatches(LibraryContext context) {
    * has one, the batch is halved.
    */
   List<List<ModuleSource>> split(List<ModuleSource> batch) throws IOException {
-    Map<String, ModuleSource> byPath = new HashMap<>();
-    batch.forEach(it -> byPath.put(context.root().resolve(it.file()).toString(), it));
     Set<ModuleSource> blamed = new HashSet<>();
-    for (CompilerError error : errorsOf(batch)) {
-      DebugLog.log("some files of a library do not compile together: %.300s", error.text());
-      error.places().stream()
-          .flatMap(it -> Stream.ofNullable(byPath.get(it.file())))
-          .findFirst()
-          .ifPresent(blamed::add);
+    if (errorsOf(batch, PREPROCESSING).isEmpty()) {
+      blamed.addAll(named(batch));
+    } else {
+      // A missing header ends the compiler, so a batch shows only the first file that needs it.
+      for (ModuleSource each : batch) {
+        if (!errorsOf(List.of(each), PREPROCESSING).isEmpty()) {
+          blamed.add(each);
+        }
+      }
     }
     if (blamed.isEmpty()) {
       return halves(batch);
@@ -101,9 +105,32 @@ record FileBatches(LibraryContext context) {
         batch.subList(0, batch.size() / 2), batch.subList(batch.size() / 2, batch.size()));
   }
 
-  List<CompilerError> errorsOf(List<ModuleSource> batch) throws IOException {
+  /** The files that the errors of a batch name first. */
+  private List<ModuleSource> named(List<ModuleSource> batch) throws IOException {
+    Map<String, ModuleSource> byPath = new HashMap<>();
+    batch.forEach(it -> byPath.put(context.root().resolve(it.file()).toString(), it));
+    List<ModuleSource> named = new ArrayList<>();
+    for (CompilerError error : errorsOf(batch, PARSING)) {
+      DebugLog.log("some files of a library do not compile together: %.300s", error.text());
+      error.places().stream()
+          .flatMap(it -> Stream.ofNullable(byPath.get(it.file())))
+          .findFirst()
+          .ifPresent(named::add);
+    }
+    return named;
+  }
+
+  Optional<CompilerError> firstError(List<ModuleSource> batch) throws IOException {
+    List<CompilerError> early = errorsOf(batch, PREPROCESSING);
+    return (early.isEmpty() ? errorsOf(batch, PARSING) : early).stream().findFirst();
+  }
+
+  private List<CompilerError> errorsOf(List<ModuleSource> batch, String step) throws IOException {
     return LibraryObject.errorsOf(
-        file(batch), LibraryFile.flags(batch.getFirst(), context).original(), context.newFolder());
+        file(batch),
+        LibraryFile.flags(batch.getFirst(), context).original(),
+        step,
+        context.newFolder());
   }
 
   /** Such a file may configure a header, change what follows it, or be a program. */

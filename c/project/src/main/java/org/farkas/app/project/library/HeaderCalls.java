@@ -132,7 +132,7 @@ record HeaderCalls(List<FunctionInfo> functions, Map<String, Set<String>> macros
             .map(it -> it.use() + it.declaration(true))
             .collect(Collectors.joining("", start, "")));
     Set<Integer> wrongLines =
-        LibraryObject.errorsOf(file, flags, context.newFolder()).stream()
+        LibraryObject.errorsOf(file, flags, "-fsyntax-only", context.newFolder()).stream()
             .map(it -> it.places().getFirst())
             .filter(it -> it.file().equals("farkas_probe"))
             .map(CompilerError.Place::line)

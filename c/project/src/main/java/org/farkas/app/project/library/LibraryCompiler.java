@@ -188,10 +188,7 @@ final class LibraryCompiler {
     if (Language.of(batch.getFirst().file()) == Language.C || context.whole().cancelled()) {
       return failure;
     }
-    return batches.errorsOf(batch).stream()
-        .findFirst()
-        .map(it -> LibraryProgram.failure(it.text()))
-        .orElse(failure);
+    return batches.firstError(batch).map(it -> LibraryProgram.failure(it.text())).orElse(failure);
   }
 
   private Optional<MeasuredSource> text(List<ModuleSource> batch) throws IOException {

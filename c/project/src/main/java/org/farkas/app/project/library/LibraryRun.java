@@ -388,18 +388,27 @@ final class LibraryRun {
     return some;
   }
 
-  /** New code may call a function that has no stub in the suite yet. The suite then gets it. */
+  private Draft withCurrentSupport(Draft committed) {
+    return committed.merged(
+        library.print(RowSheet.EMPTY).laidOutLike(Optional.of(committed), /* keepsSource= */ false),
+        new SuiteMerge.Request(
+            Set.of(), Set.of(), Map.of(), team.code(), SuiteMerge.Support.UPDATE));
+  }
+
+  /**
+   * New code may define a function that has a stub in the suite, or call one that has none. The
+   * suite then gets the current stubs.
+   */
   private LibraryTrial.Result runCommitted() {
+    Optional<SuiteText> bare = library.withoutStaleStubs(suite.text());
+    if (bare.isPresent()) {
+      suite = withCurrentSupport(suite.with(bare.get()));
+      gotNewStubs = true;
+    }
     try {
       return trial.run(suite);
     } catch (DiagnosticException e) {
-      Draft support =
-          library.print(RowSheet.EMPTY).laidOutLike(Optional.of(suite), /* keepsSource= */ false);
-      Draft repaired =
-          suite.merged(
-              support,
-              new SuiteMerge.Request(
-                  Set.of(), Set.of(), Map.of(), team.code(), SuiteMerge.Support.UPDATE));
+      Draft repaired = withCurrentSupport(suite);
       if (context.whole().cancelled() || repaired.text().hasCodeOf(suite.text())) {
         throw e;
       }

@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
+import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.criteria.Ledger;
@@ -84,6 +85,13 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   /** By function of the system, the stub that its suite has. */
   Map<String, String> stubs() {
     return Map.of();
+  }
+
+  /**
+   * The text of a committed suite without its stubs, if one of them would hide the library's code.
+   */
+  Optional<SuiteText> withoutStaleStubs(SuiteText committed) {
+    return Optional.empty();
   }
 
   /** Whether its suite can give a test real files. */
