@@ -297,17 +297,16 @@ final class CppLibrary extends OpenLibrary {
   }
 
   /**
-   * The suite compiles the headers, but uses only some templates. A test takes at least a thunk's
-   * time. A second trial, the varied trial and the findings together take about as long as the
-   * first trial.
+   * The suite and the findings compile the headers, but use only some templates. A test takes at
+   * least a thunk's time. A second or a varied trial compiles the framework and the tests again.
    */
   @Override
   Optional<TrialCosts> trialCosts() {
     long perThunk = headerMillis() / Math.max(1, api().operations().size());
     return Optional.of(
             new TrialCosts(
-                2 * (frameworkMillis + headerMillis()),
-                2 * Math.max(perThunk, frameworkMillis / TESTS_PER_FRAMEWORK)))
+                2 * frameworkMillis + headerMillis() * 5 / 4,
+                Math.max(perThunk, 2 * frameworkMillis / TESTS_PER_FRAMEWORK)))
         .filter(_ -> context.hasDeadline());
   }
 
