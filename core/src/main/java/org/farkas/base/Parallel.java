@@ -28,7 +28,7 @@ public final class Parallel {
       switch (e.getCause()) {
         case RuntimeException failure -> throw failure;
         case Error failure -> throw failure;
-        default -> throw e;
+        case null, default -> throw e;
       }
     }
   }

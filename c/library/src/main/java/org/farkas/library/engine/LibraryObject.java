@@ -307,9 +307,10 @@ public record LibraryObject(
       Path file, List<String> flags, String step, Path scratch) {
     Path object = scratch.resolve("none.o");
     Path errors = scratch.resolve("errors");
-    clang(command(file, flags, List.of(step), object), object, NativeBuild.CPP_TIMEOUT_MILLIS)
-        .apply(CompilerError.storedIn(errors));
-    return CompilerError.read(errors);
+    ToolRun run =
+        clang(command(file, flags, List.of(step), object), object, NativeBuild.CPP_TIMEOUT_MILLIS)
+            .apply(CompilerError.storedIn(errors));
+    return run.succeeded() ? List.of() : CompilerError.read(errors);
   }
 
   /** Compiles a text without sanitizers; it has one byte in each char. */

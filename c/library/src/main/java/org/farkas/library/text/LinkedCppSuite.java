@@ -34,6 +34,19 @@ public record LinkedCppSuite(
           .map("#pragma GCC diagnostic ignored \"-W%s\"\n"::formatted)
           .collect(Collectors.joining());
 
+  private static final String FUNCTION_STUB =
+      """
+      void farkas_missing%1$d() __asm__("%2$s");
+      void farkas_missing%1$d() { std::abort(); }
+      """;
+
+  /** Clang lets no function have the name of a class's table or type information. */
+  private static final String TABLE_STUB =
+      """
+      extern "C" void farkas_missing%1$d() { std::abort(); }
+      __asm__(".weak %2$s; .set %2$s, farkas_missing%1$d");
+      """;
+
   private static final Pattern STUB = Pattern.compile("\\bfarkas_missing\\d+\\b");
 
   private static final String PROCESSES = "#include <sys/wait.h>\n#include <unistd.h>\n";
@@ -85,14 +98,8 @@ public record LinkedCppSuite(
                 all.isEmpty() ? "" : "\n"));
   }
 
-  /** Clang lets no function have the name of a class's table or type information. */
   private static String stub(String symbol, int number) {
-    return (symbol.startsWith("_ZT")
-            ? "extern \"C\" void farkas_missing%1$d() { std::abort(); }\n"
-                + "__asm__(\".weak %2$s; .set %2$s, farkas_missing%1$d\");\n"
-            : "void farkas_missing%1$d() __asm__(\"%2$s\");\n"
-                + "void farkas_missing%1$d() { std::abort(); }\n")
-        .formatted(number, symbol);
+    return (symbol.startsWith("_ZT") ? TABLE_STUB : FUNCTION_STUB).formatted(number, symbol);
   }
 
   /** Whether a piece of a committed suite belongs to a stub. */
