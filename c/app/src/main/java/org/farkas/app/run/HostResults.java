@@ -32,6 +32,9 @@ final class HostResults {
   private boolean failing;
   private boolean started;
 
+  /** Catch2 and doctest give a verdict for the test that crashes, before the program ends. */
+  private boolean lastHasCrashed;
+
   /** The title of the test that has started. GoogleTest does not keep the order of the names. */
   private Optional<String> running = Optional.empty();
 
@@ -104,12 +107,17 @@ final class HostResults {
     if (log.mentions("timed out") || log.mentions("timeout expired")) {
       return Status.TIMEOUT;
     }
-    return log.mentions("by signal") || log.mentions("Received signal")
+    return log.mentions("by signal") || log.mentions("Received signal") || reportsCrash()
         ? Status.FAULT
         : Status.DIFFERENT;
   }
 
+  private boolean reportsCrash() {
+    return log.mentions("due to a fatal error condition") || log.mentions("test case CRASHED");
+  }
+
   private void add(String title, Status status, String cause) {
+    lastHasCrashed = reportsCrash();
     outcomes.add(log.outcome(outcomes.size() + 1, title, status, cause));
     log = new TestLog();
     failing = false;
@@ -124,7 +132,7 @@ final class HostResults {
    */
   List<TestOutcome> finish(boolean clean, Status status, String ending) {
     int expected = Math.min(names.size(), Math.max(1, announced));
-    if (outcomes.size() < expected) {
+    if (outcomes.size() < expected && !lastHasCrashed) {
       add(running.orElse(names.get(outcomes.size())), status, ending);
     } else if (!clean && outcomes.stream().allMatch(TestOutcome::passed)) {
       add(outcomes.removeLast().title(), status, ending + " after its last test");

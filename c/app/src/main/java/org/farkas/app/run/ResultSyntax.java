@@ -28,7 +28,8 @@ enum ResultSyntax {
       ".*\\[  FAILED  ] (?<title>.*?)(?: \\(\\d+ ms\\))?"),
   /** Catch2 and doctest print the time of a test after its failures. */
   DURATIONS(
-      "(?![-=.~]{9}|test_\\w+$|TEST CASE:|\\[doctest]|Run with|.* is a Catch|\\S+:\\d+:?$)(.+)",
+      "(?![-=.~]{9}|test_\\w+$|TEST CASE:|\\[doctest]|Run with|Filters: |.* is a"
+          + " Catch|\\S+:\\d+:?$)(.+)",
       "(?!)", ".*?\\d+\\.\\d+ s: (?<title>.*)", "(?!)"),
 
   UNITY(

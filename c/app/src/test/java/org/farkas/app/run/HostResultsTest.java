@@ -23,4 +23,15 @@ class HostResultsTest {
             tuple("Door.closes", Status.FAULT),
             tuple("locks", Status.NOT_RUN));
   }
+
+  @Test
+  void aCrashThatTheFrameworkReportsIsNotBlamedOnTheNextTest() {
+    HostResults results = new HostResults(ResultSyntax.DURATIONS, List.of("opens", "locks"));
+    List.of("door.cpp:16: FATAL ERROR: test case CRASHED: SIGABRT", "0.000 s: opens")
+        .forEach(results::accept);
+
+    assertThat(results.finish(false, Status.FAULT, "the program exited"))
+        .extracting(TestOutcome::title, TestOutcome::status)
+        .containsExactly(tuple("opens", Status.FAULT), tuple("locks", Status.NOT_RUN));
+  }
 }
