@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** Measures how much of each C code base the library search reaches in a short run. */
+/** Measures how much of each C or C++ code base the library search reaches in a short run. */
 @NullMarked
 @CommandLine.Command(
     name = "benchmarks/benchmark funnel",
@@ -26,6 +26,11 @@ import picocli.CommandLine.Option;
 public final class Funnel implements Callable<Integer> {
   private static final double CUT = 1.5;
 
+  /** The percentage of called functions at which a code base counts as reached. */
+  private static final int REACHED = 80;
+
+  private static final int REACHED_IN_CPP = 70;
+
   @Option(
       names = "--set",
       split = ",",
@@ -34,6 +39,9 @@ public final class Funnel implements Callable<Integer> {
 
   @Option(names = "--only", split = ",", description = "only repositories with one in the name")
   List<String> only = new ArrayList<>();
+
+  @Option(names = "--language", description = "c or cpp; default: c, or both with --install")
+  @Nullable String language;
 
   @Option(names = "--seconds", description = "the --total-budget")
   int seconds = 40;
@@ -77,19 +85,25 @@ public final class Funnel implements Callable<Integer> {
     if (install) {
       RowTable.print(bases, store, System.out);
     }
-    return FunnelTable.print(bases, store, System.out) ? 0 : 1;
+    return FunnelTable.print(
+            bases, "cpp".equals(language) ? REACHED_IN_CPP : REACHED, store, System.out)
+        ? 0
+        : 1;
   }
 
   private List<CodeBase> selected() throws IOException {
     List<String> chosen = sets.isEmpty() && only.isEmpty() ? List.of("known") : sets;
+    List<String> languages =
+        language != null ? List.of(language) : install ? List.of("c", "cpp") : List.of("c");
     List<CodeBase> bases =
         Stream.of(new ObjectMapper().readValue(manifest.toFile(), CodeBase[].class))
-            .filter(base -> base.whole() && base.language().matches(install ? "c|cpp" : "c"))
+            .filter(base -> base.whole() && languages.contains(base.language()))
             .filter(base -> chosen.isEmpty() || chosen.stream().anyMatch(base::isIn))
             .filter(base -> only.isEmpty() || only.stream().anyMatch(base.repository()::contains))
             .toList();
     if (bases.isEmpty() || !chosen.stream().allMatch(CodeBase::isSet)) {
-      throw new IOException(manifest + " has no such code base in C; check --set and --only");
+      throw new IOException(
+          manifest + " has no such code base; check --set, --only and --language");
     }
     return bases;
   }

@@ -20,9 +20,6 @@ import org.jspecify.annotations.NullMarked;
 /** Prints what the library search has reached in stored runs, and why it has lost the rest. */
 @NullMarked
 final class FunnelTable {
-  /** The percentage of called functions at which a code base counts as reached. */
-  private static final int REACHED = 80;
-
   private static final int MAX_CELL_CHARS = 100;
 
   /** An uncalled function, or a cause of discarded runs, in a code base. */
@@ -30,8 +27,13 @@ final class FunnelTable {
 
   private FunnelTable() {}
 
-  /** Returns whether all code bases have a stored run. If not, it prints no totals. */
-  static boolean print(List<CodeBase> bases, RunStore store, PrintStream out) throws IOException {
+  /**
+   * Returns whether all code bases have a stored run. If not, it prints no totals.
+   *
+   * @param enough the percentage of called functions at which a code base counts as reached
+   */
+  static boolean print(List<CodeBase> bases, int enough, RunStore store, PrintStream out)
+      throws IOException {
     List<FunnelRun> runs = new ArrayList<>();
     List<String> missing = new ArrayList<>();
     for (CodeBase base : bases) {
@@ -45,7 +47,7 @@ final class FunnelTable {
     }
     printRuns(runs, out);
     if (missing.isEmpty()) {
-      printTotals(runs, out);
+      printTotals(runs, enough, out);
     } else {
       out.println("\nNot measured yet: " + String.join(", ", missing));
     }
@@ -75,15 +77,15 @@ final class FunnelTable {
     }
   }
 
-  private static void printTotals(List<FunnelRun> runs, PrintStream out) {
-    List<FunnelRun> reached = runs.stream().filter(it -> percent(it.called()) >= REACHED).toList();
+  private static void printTotals(List<FunnelRun> runs, int enough, PrintStream out) {
+    List<FunnelRun> reached = runs.stream().filter(it -> percent(it.called()) >= enough).toList();
     out.printf(
         Locale.ROOT,
         "%n%d of %d code bases have at least %d %% of their public functions called.%nLibrary"
             + " suites cover a mean of %.1f %% of the targets in those, and %.1f %% in all.%n",
         reached.size(),
         runs.size(),
-        REACHED,
+        enough,
         meanByLibrary(reached),
         meanByLibrary(runs));
   }
