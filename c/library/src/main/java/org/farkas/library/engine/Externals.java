@@ -57,6 +57,11 @@ public final class Externals {
     return all;
   }
 
+  /** Whether a C++ library that needs this symbol may open files. */
+  public static boolean opensFiles(String symbol) {
+    return symbol.matches("f?open(at)?(64)?|_Z.*basic_(file|[io]?fstream).*");
+  }
+
   public static boolean isAllocator(String symbol) {
     return ALLOCATOR.matcher(symbol).matches();
   }

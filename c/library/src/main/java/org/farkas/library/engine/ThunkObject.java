@@ -94,13 +94,19 @@ public record ThunkObject(
         .toList();
   }
 
-  private static String owner(CppInterface.Call method) {
-    return method.parameters().getFirst().spelling();
+  /** The instance of the class that a call uses or constructs; else empty. */
+  private static String owner(CppInterface.Call call) {
+    if (call.isMethod()) {
+      return call.parameters().getFirst().spelling();
+    }
+    return call.result().passing() == CppInterface.Passing.CONSTRUCTION
+        ? call.result().spelling()
+        : "";
   }
 
   /**
    * Many calls may need one faulty instance, and clang reports it only for the first. So later
-   * rounds also take out the calls of the same name, and then those on the same class.
+   * rounds also take out the calls of the same name and class, and then all on that class.
    */
   private static Set<CppInterface.Call> suspects(
       Set<CppInterface.Call> blamed, CppInterface all, int round) {
@@ -108,7 +114,9 @@ public record ThunkObject(
         it ->
             round < SAME_NAME_ROUND
                 ? it
-                : round >= SAME_CLASS_ROUND && it.isMethod() ? owner(it) : it.name();
+                : round >= SAME_CLASS_ROUND && !owner(it).isEmpty()
+                    ? owner(it)
+                    : List.of(it.name(), owner(it));
     Set<Object> kinds = blamed.stream().map(kin).collect(Collectors.toSet());
     return all.calls().stream()
         .filter(it -> kinds.contains(kin.apply(it)))

@@ -32,12 +32,9 @@ final class CStatements extends Statements {
   private final Set<String> values = new HashSet<>();
 
   private final Set<String> arrays = new HashSet<>();
-  private final Set<String> samples = new HashSet<>();
 
   /** The initialisers of the structures that stand in an array, and so need no variable. */
   private final Map<String, String> elements = new HashMap<>();
-
-  private int fileCount;
 
   CStatements(LibraryApi api, Scenario scenario) {
     super(api, scenario);
@@ -95,7 +92,7 @@ final class CStatements extends Statements {
       if (each.role() == Role.LENGTH
           && given.get(each.partner()) instanceof ScenarioValue.Address data
           && samples.contains(data.name())) {
-        arguments.set(i, data.name() + ".size");
+        arguments.set(i, sizeOfSample(data.name()));
       } else if (operation.isFurther(i)
           && each.role() == Role.NUMBER
           && !each.declared().equals(CType.Int.INT)) {
@@ -182,24 +179,8 @@ final class CStatements extends Statements {
     return RowSheet.wrapped(start + "{", parts, parts.isEmpty() ? "0}" : "}");
   }
 
-  /** Files have their names by their order, as in the search. */
-  private String file(ScenarioValue contents) {
-    String name = "\"file%d\"".formatted(++fileCount);
-    Optional<SampleData> sample = SampleData.of(contents);
-    Optional<DataParameter> given = DataParameter.of(contents);
-    if (given.isPresent()) {
-      return "farkas_write_file(%s, %s, %s)"
-          .formatted(name, given.get().text(), given.get().size());
-    } else if (sample.isEmpty()) {
-      return "farkas_new_file(%s, %s)"
-          .formatted(name, ValueText.string(LibraryCalls.contents(contents)));
-    }
-    String variable = "farkas_sample" + fileCount;
-    declareSample(variable, sample.get());
-    return "farkas_write_file(%1$s, %2$s.bytes, %2$s.size)".formatted(name, variable);
-  }
-
-  private void declareSample(String name, SampleData sample) {
+  @Override
+  void declareSample(String name, SampleData sample) {
     samples.add(name);
     before.addAll(sample.statements(name));
     closings.add("free(%s.bytes);".formatted(name));
@@ -230,6 +211,11 @@ final class CStatements extends Statements {
       }
       default -> "NULL";
     };
+  }
+
+  @Override
+  String sizeOfSample(String variable) {
+    return variable + ".size";
   }
 
   @Override
@@ -284,13 +270,7 @@ final class CStatements extends Statements {
       }
       case STREAM -> {
         closings.add("fclose(" + name + ");");
-        sample.ifPresent(it -> declareSample(name + "_sample", it));
-        before.addAll(
-            sample.isEmpty()
-                ? openStream(name, data)
-                : List.of(
-                    "FILE *%1$s = farkas_open_memory(%1$s_sample.bytes, %1$s_sample.size, \"r\");"
-                        .formatted(name)));
+        before.addAll(sample.isEmpty() ? openStream(name, data) : openSample(name, sample.get()));
       }
       default -> before.add(array(api, name, parameter, value, /* roomForEnd= */ false));
     }

@@ -3,6 +3,7 @@ package org.farkas.library.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.farkas.frontend.clang.api.CallForm;
 import org.farkas.frontend.clang.api.CallForm.Operand;
 import org.farkas.frontend.clang.api.CppInterface;
@@ -111,7 +112,7 @@ final class CppStatements extends Statements {
     };
   }
 
-  private static String literal(ApiParameter parameter, ScenarioValue value, boolean exact) {
+  private String literal(ApiParameter parameter, ScenarioValue value, boolean exact) {
     Value cpp = parameter.cpp().orElseThrow();
     return switch (value) {
       case ScenarioValue.Scalar it -> CppLiterals.number(it.text(), cpp.type(), exact);
@@ -129,15 +130,16 @@ final class CppStatements extends Statements {
                 : data.text();
       }
       case ScenarioValue.Composed it when it.form().equals(LibraryCalls.FILE) -> {
-        ScenarioValue contents = it.parts().firstEntry().getValue();
-        String path =
-            DataParameter.of(contents)
-                .map(data -> "farkas_give_file(%s, %s)".formatted(data.text(), data.size()))
-                .orElseGet(
-                    () ->
-                        it.form().replace("$0", ValueText.string(LibraryCalls.contents(contents))));
-        yield exact && cpp.passing() == Passing.STRING ? cpp.spelling() + "(" + path + ")" : path;
+        String path = file(it.parts().firstEntry().getValue());
+        if (cpp.passing() == Passing.STRING) {
+          yield exact ? cpp.spelling() + "{" + path + "}" : path;
+        }
+        yield parameter.role() == Role.NUMBER
+            ? path
+            : converted(parameter, CType.Int.CHAR, false, path, exact);
       }
+      case ScenarioValue.Composed it when it.form().equals(LibraryCalls.DESCRIPTOR) ->
+          it.form().replace("$0", literal(parameter, it.parts().firstEntry().getValue(), false));
       case ScenarioValue.Composed it -> {
         String text = composed(it);
         yield parameter.role() == Role.NUMBER && exact && !cpp.spelling().equals("int")
@@ -179,9 +181,37 @@ final class CppStatements extends Statements {
   }
 
   private Operand use(ApiParameter parameter, String name, Call call) {
+    if (samples.contains(name)) {
+      return new Operand(sampleArgument(parameter, name, call));
+    }
     return parameter.role() == Role.OBJECT
         ? object(parameter, name, call)
         : new Operand(plainVariable(parameter, name, call));
+  }
+
+  private String sampleArgument(ApiParameter parameter, String name, Call call) {
+    Value cpp = parameter.cpp().orElseThrow();
+    return switch (cpp.passing()) {
+      case STRING -> cpp.spelling() + "{" + name + "}";
+      case ELEMENTS -> "%1$s(%2$s.begin(), %2$s.end())".formatted(cpp.spelling(), name);
+      default -> converted(parameter, CType.Int.CHAR, false, pointer(name), call.overloaded());
+    };
+  }
+
+  @Override
+  void declareSample(String variable, SampleData sample) {
+    samples.add(variable);
+    before.addAll(sample.cppStatements(variable));
+  }
+
+  @Override
+  String sizeOfSample(String variable) {
+    return variable + ".size()";
+  }
+
+  @Override
+  String pointer(String variable) {
+    return samples.contains(variable) ? "&" + variable + "[0]" : super.pointer(variable);
   }
 
   private String plainVariable(ApiParameter parameter, String name, Call call) {
@@ -210,7 +240,8 @@ final class CppStatements extends Statements {
     boolean needsType =
         maker.type() != parameter.type()
             && (isReceiver ? isHidden(maker, parameter, call) : call.overloaded());
-    boolean needsConst = isReceiver && call.hasMutableTwin() && !maker.isConstant();
+    boolean needsConst =
+        !maker.isConstant() && (isReceiver ? call.hasMutableTwin() : hasMutableTwin(cpp, call));
     if (cpp.passing() == Passing.POINTER) {
       return new Operand(
           needsType ? CppLiterals.cast(pointerType(cpp), pointer(name)) : pointer(name));
@@ -223,6 +254,22 @@ final class CppStatements extends Statements {
       object = new Operand("farkas_const(" + object.text() + ")");
     }
     return cpp.passing() == Passing.MOVE ? new Operand("std::move(" + object.text() + ")") : object;
+  }
+
+  /** Whether another overload may take a variable that this one takes as a constant. */
+  private boolean hasMutableTwin(Value parameter, Call call) {
+    int position = call.parameters().indexOf(parameter);
+    return call.overloaded()
+        && position >= 0
+        && parameter.isConstant()
+        && api.cpp().orElseThrow().calls().stream()
+            .filter(it -> it.name().equals(call.name()) && it.parameters().size() > position)
+            .map(it -> it.parameters().get(position))
+            .anyMatch(
+                it ->
+                    it.passing() == Passing.REFERENCE
+                        && !it.isConstant()
+                        && (it.spelling().equals(parameter.spelling()) || call.namesInstance()));
   }
 
   /** Whether the class of an object, or one between, has another member of this name. */
@@ -250,7 +297,13 @@ final class CppStatements extends Statements {
     CType type = parameter.pointee().voidAsBytes();
     String data = LibraryCalls.contents(value);
     Value cpp = parameter.cpp().orElseThrow();
-    if (DataParameter.of(value).isPresent()) {
+    Optional<SampleData> sample = SampleData.of(value);
+    if (sample.isPresent() && parameter.role() == Role.STREAM) {
+      before.addAll(openSample(name, sample.get()));
+      closings.add("std::fclose(" + name + ");");
+    } else if (sample.isPresent()) {
+      declareSample(name, sample.get());
+    } else if (DataParameter.of(value).isPresent()) {
       before.addAll(declareCopy(name, parameter, DataParameter.of(value).orElseThrow()));
     } else if (parameter.role() == Role.VARIABLE) {
       String pointer =

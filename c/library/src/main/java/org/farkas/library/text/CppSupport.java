@@ -41,7 +41,6 @@ public final class CppSupport {
           new Part("text", List.of("farkas_text")),
           new Part("elements", List.of("farkas_elements")),
           new Part("streams", List.of("farkas_open_memory")),
-          new Part("files", List.of("farkas_file_with", "farkas_give_file")),
           new Part("printed", List.of("farkas_printed")),
           new Part("log", List.of("farkas_record", "farkas_calls")),
           new Part("calls", List.of("farkas_record")));
@@ -52,8 +51,14 @@ public final class CppSupport {
     return Resources.text(CppSupport.class, name + ".cpp") + "\n";
   }
 
+  /** The fakes, helpers and files that some words name. */
+  static String forSuite(CppInterface cpp, Set<String> words, String project) {
+    String files = FolderText.of(words, project);
+    return forCalls(cpp, words) + (files.isEmpty() ? "" : "#include <cerrno>\n\n" + files);
+  }
+
   /** The fakes and helpers that some words name. */
-  public static String forCalls(CppInterface cpp, Set<String> words) {
+  private static String forCalls(CppInterface cpp, Set<String> words) {
     String fakes =
         cpp.classes().entrySet().stream()
             .filter(it -> words.contains(it.getKey()) && !it.getValue().definition().isEmpty())
@@ -76,18 +81,19 @@ public final class CppSupport {
   /**
    * The definitions for some rows.
    *
+   * @param project see {@link FolderText#of}
+   * @param start the statements before each row
    * @param comparison the statement with which a row compares its text
    */
-  static String forRows(CppInterface cpp, RowSheet sheet, String comparison) {
+  static String forRows(
+      CppInterface cpp, RowSheet sheet, String project, String start, String comparison) {
     Set<String> words = sheet.words();
     String rare = RowHelpers.withoutInline(RowHelpers.rare(words));
     words.add("farkas_calls");
     String check =
-        RowHelpers.part("check.cpp")
-            .replace("RESETS", "farkas_calls();")
-            .replace("COMPARISON", comparison);
+        RowHelpers.part("check.cpp").replace("RESETS", start).replace("COMPARISON", comparison);
     return RowHelpers.withoutInline(RowHelpers.common(true))
-        + forCalls(cpp, words)
+        + forSuite(cpp, words, project)
         + check
         + rare
         + sheet.support();

@@ -31,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
 public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
   private static final String THUNK = "farkas_thunk";
   private static final String FAKE = "farkas_fake";
+  private static final String INSTANCE = "farkas_instance";
   private static final String END = "farkas_end";
   private static final int LINES_PER_FAKE = 10_000;
   private static final String UNCHECKED =
@@ -65,6 +66,14 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
       String definition = fakes.get(i).definition();
       out.append(cpp.isStandIn(fakes.get(i)) ? definition : "namespace { " + definition + "}\n");
     }
+    // Clang reports a faulty class only at its first use, which must not be some single call.
+    out.append("template <class T> char farkas_complete(char (*)[sizeof(T)]);\n");
+    out.append("template <class T> char farkas_complete(...);\n");
+    out.append("#line 1 \"%s\"\n".formatted(INSTANCE));
+    instances()
+        .forEach(
+            it ->
+                out.append("static_assert(sizeof farkas_complete<%s>(0), \"\");\n".formatted(it)));
     out.append("#line 1 \"farkas_support\"\n").append(classifier());
     List<String> names = new ArrayList<>();
     out.append("#line 1 \"%s\"\n".formatted(THUNK));
@@ -97,6 +106,20 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
         .toList();
   }
 
+  /** The instances of the library's class templates that some call uses. */
+  private List<String> instances() {
+    return cpp.calls().stream()
+        .flatMap(CppThunks::classesOf)
+        .filter(it -> it.endsWith(">") && !it.startsWith("std::"))
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<String> classesOf(Call call) {
+    return Stream.concat(call.parameters().stream(), Stream.of(call.result()))
+        .flatMap(it -> it.objectClass().stream());
+  }
+
   /** The calls that some errors name, each with its first error. */
   public Map<Call, CompilerError> blamed(List<CompilerError> errors) {
     Map<Call, CompilerError> all = new LinkedHashMap<>();
@@ -118,6 +141,11 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
   private Stream<Call> callsAt(CompilerError.Place place) {
     return switch (place.file()) {
       case THUNK -> Stream.of(cpp.calls().get(place.line() - 1));
+      case INSTANCE -> {
+        String instance = instances().get(place.line() - 1);
+        yield cpp.calls().stream()
+            .filter(it -> classesOf(it).anyMatch(type -> type.contains(instance)));
+      }
       case FAKE -> {
         String fake = fakes().get((place.line() - 1) / LINES_PER_FAKE).record().spelling();
         yield cpp.calls().stream().filter(it -> it.result().spelling().equals(fake));

@@ -71,7 +71,12 @@ public record LibraryCalls(Scenario scenario, boolean usesFolder) {
     return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 
-  public boolean givesFiles() {
+  /** A stored scenario does not say whether it touches files, so its library must tell. */
+  public LibraryCalls inFolderIf(boolean opensFiles) {
+    return new LibraryCalls(scenario, opensFiles || usesFolder || givesFiles());
+  }
+
+  private boolean givesFiles() {
     return scenario.operations().stream()
         .flatMap(it -> it.arguments().values().stream())
         .anyMatch(

@@ -4,9 +4,11 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.text.CLexer;
 import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.cpp.CppSuite;
@@ -20,11 +22,16 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param framework GoogleTest, Catch2 or doctest; empty for a plain program
  * @param includes the public headers, after the standard ones
+ * @param project the path of the project's root from the suite's folder, with a slash at its end
  * @param missing the symbols that no linked file defines, and that no test reaches
  */
 @NullMarked
 public record LinkedCppSuite(
-    String unit, Optional<TestFramework> framework, String includes, Collection<String> missing) {
+    String unit,
+    Optional<TestFramework> framework,
+    String includes,
+    String project,
+    Collection<String> missing) {
   private static final String QUIET =
       Stream.of(
               "deprecated-declarations",
@@ -34,10 +41,16 @@ public record LinkedCppSuite(
           .map("#pragma GCC diagnostic ignored \"-W%s\"\n"::formatted)
           .collect(Collectors.joining());
 
+  private static final String BEFORE_STUBS =
+      """
+      /* The library lacks these functions. No test calls them, but an initialiser may. */
+      static bool farkas_runs_rows;
+      static inline long farkas_stop_row() { if (farkas_runs_rows) std::abort(); return 0; }
+      """;
   private static final String FUNCTION_STUB =
       """
-      void farkas_missing%1$d() __asm__("%2$s");
-      void farkas_missing%1$d() { std::abort(); }
+      long farkas_missing%1$d() __asm__("%2$s");
+      long farkas_missing%1$d() { return farkas_stop_row(); }
       """;
 
   /** Clang lets no function have the name of a class's table or type information. */
@@ -92,10 +105,7 @@ public record LinkedCppSuite(
     return all.stream()
         .map(it -> stub(it, all.indexOf(it) + 1))
         .collect(
-            Collectors.joining(
-                "",
-                all.isEmpty() ? "" : "/* The library calls these, but no test does. */\n",
-                all.isEmpty() ? "" : "\n"));
+            Collectors.joining("", all.isEmpty() ? "" : BEFORE_STUBS, all.isEmpty() ? "" : "\n"));
   }
 
   private static String stub(String symbol, int number) {
@@ -130,7 +140,13 @@ public record LinkedCppSuite(
         sheet.tables().stream()
             .map(it -> new Body(it.id(), RowSheet.indented(it.statements()), it.runsAlone()))
             .toList();
-    String support = CppSupport.forRows(cpp, sheet, comparison());
+    String support =
+        CppSupport.forRows(
+            cpp,
+            sheet,
+            project,
+            "farkas_calls();" + (missing.isEmpty() ? "" : " farkas_runs_rows = true;"),
+            comparison());
     boolean forks = tests.stream().anyMatch(Body::alone);
     String bodies = tests.stream().map(this::test).collect(Collectors.joining("\n"));
     String checks =
@@ -191,7 +207,12 @@ public record LinkedCppSuite(
    *
    * @param command builds it with sanitizers
    */
-  public String findings(List<Body> runs, String support, String command) {
+  public String findings(CppInterface cpp, List<Body> runs, String command) {
+    Set<String> words =
+        runs.stream()
+            .flatMap(it -> CLexer.words(it.statements()).stream())
+            .collect(Collectors.toSet());
+    String support = CppSupport.forSuite(cpp, words, project);
     StringBuilder out =
         new StringBuilder(
             """

@@ -73,4 +73,23 @@ public record SampleData(String path, List<Edit> edits) {
                     .formatted(variable, it.at, it.removed, ValueText.string(it.added))));
     return lines;
   }
+
+  /** The same in C++, where the variable is a string. */
+  List<String> cppStatements(String variable) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "std::string %s = farkas_sample(%s);"
+            .formatted(variable, ValueText.string(LibraryCalls.asBytes(path))));
+    edits.forEach(
+        it ->
+            lines.add(
+                "%s.replace(%d, %d, %s, %d);"
+                    .formatted(
+                        variable,
+                        it.at,
+                        it.removed,
+                        ValueText.string(it.added),
+                        it.added.length())));
+    return lines;
+  }
 }

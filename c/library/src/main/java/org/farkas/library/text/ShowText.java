@@ -93,7 +93,8 @@ record ShowText(
       return Optional.of(
           "show_buffer(%s, %s)"
               .formatted(
-                  writer.pointer(name), copied.map(DataParameter::size).orElse(name + ".size")));
+                  writer.pointer(name),
+                  copied.map(DataParameter::size).orElseGet(() -> writer.sizeOfSample(name))));
     }
     return Optional.of(
         element.sizeBytes() == 1

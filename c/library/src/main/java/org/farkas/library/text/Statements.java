@@ -2,14 +2,18 @@ package org.farkas.library.text;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiParameter;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.source.CType;
 import org.farkas.testcase.scenario.Scenario;
+import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the steps of a scenario in C or C++. They must be asked for in their order. */
@@ -26,6 +30,11 @@ public abstract sealed class Statements permits CStatements, CppStatements {
 
   /** For each variable, the parameter or result that has made it. */
   final Map<String, ApiParameter> makers = new HashMap<>();
+
+  /** The variables that hold samples of the project. */
+  final Set<String> samples = new HashSet<>();
+
+  private int fileCount;
 
   /**
    * The code of one step.
@@ -90,6 +99,38 @@ public abstract sealed class Statements permits CStatements, CppStatements {
 
   final ApiParameter maker(String variable) {
     return Objects.requireNonNull(makers.get(variable));
+  }
+
+  /** Adds the statements that read a sample into a new variable. */
+  abstract void declareSample(String variable, SampleData sample);
+
+  abstract String sizeOfSample(String variable);
+
+  /** Declares the variable of a sample, and returns the statement that opens a stream on it. */
+  final List<String> openSample(String stream, SampleData sample) {
+    String data = stream + "_sample";
+    declareSample(data, sample);
+    return List.of(
+        "FILE *%s = farkas_open_memory(%s, %s, \"r\");"
+            .formatted(stream, pointer(data), sizeOfSample(data)));
+  }
+
+  /** Writes a file, and gives its name. Files have their names by their order, as in the search. */
+  final String file(ScenarioValue contents) {
+    String name = "\"file%d\"".formatted(++fileCount);
+    Optional<SampleData> sample = SampleData.of(contents);
+    Optional<DataParameter> given = DataParameter.of(contents);
+    if (given.isPresent()) {
+      return "farkas_write_file(%s, %s, %s)"
+          .formatted(name, given.get().text(), given.get().size());
+    } else if (sample.isEmpty()) {
+      return "farkas_new_file(%s, %s)"
+          .formatted(name, ValueText.string(LibraryCalls.contents(contents)));
+    }
+    String variable = "farkas_sample" + fileCount;
+    declareSample(variable, sample.get());
+    return "farkas_write_file(%s, %s, %s)"
+        .formatted(name, pointer(variable), sizeOfSample(variable));
   }
 
   /** The statements that declare a variable with a copy of a parameter. */

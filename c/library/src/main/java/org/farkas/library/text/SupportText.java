@@ -111,8 +111,6 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
 
   /** The definitions for statements with some words. */
   public String forCalls(Set<String> words) {
-    boolean readsSamples = words.contains("farkas_read_sample");
-    boolean checksFiles = words.contains("show_file");
     return part(
             "items",
             api.has(Role.ANY) || !api.fakes().isEmpty() || words.contains("farkas_item_number"))
@@ -124,12 +122,7 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
             .map(it -> it.definition(call -> call))
             .collect(Collectors.joining())
         + part("tolerated", words.contains("farkas_tolerates"))
-        + part("folder", words.contains("farkas_use_folder") || readsSamples)
-            .replace("PROJECT_PATH", ValueText.string(LibraryCalls.asBytes(project)))
-        + part("files", words.contains("farkas_new_file") || words.contains("farkas_write_file"))
-        + part("contents", readsSamples || checksFiles)
-        + part("samples", readsSamples)
-        + part("written", checksFiles)
+        + FolderText.of(words, project)
         + part("program", words.contains("farkas_program"));
   }
 

@@ -15,7 +15,7 @@ EXPORTED long farkas_lengths[MAX_LENGTHS];
 EXPORTED __attribute__((weak)) char farkas_log[LOG_BYTES];
 
 static void *new_block(size_t size, size_t alignment, enum allocator allocator) {
-  if (!checks_objects()) {
+  if (!checks_object(size, alignment)) {
     return aligned_alloc(alignment, (size + alignment) & -alignment);
   }
   byte *start = allocate(size, MAX(alignment, MALLOC_ALIGNMENT), 0);
@@ -24,11 +24,9 @@ static void *new_block(size_t size, size_t alignment, enum allocator allocator) 
 }
 
 static void delete_block(void *start, enum allocator allocator) {
-  if (!checks_objects() && !in_heap(start)) {
-    free(start);
-  } else if (in_heap(start)
-             || (start
-                 && (in_program(start) || (size_t)(stack_top - (byte *)start) < STACK_BYTES))) {
+  int is_static_or_local =
+      start && (in_program(start) || (size_t)(stack_top - (byte *)start) < STACK_BYTES);
+  if (in_heap(start) || is_static_or_local) {
     release(start, allocator);
   } else {
     free(start);

@@ -11,7 +11,7 @@
 /* The fakes log their calls here. */
 extern char farkas_log[LOG_BYTES];
 
-/* Tells whether new objects lie in the checked heap. The search and the meter each define it. */
-int checks_objects(void);
+/* Tells whether a new object lies in the checked heap. The search and the meter each define it. */
+int checks_object(size_t size, size_t alignment);
 
 #endif

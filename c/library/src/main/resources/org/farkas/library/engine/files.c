@@ -30,6 +30,9 @@ enum {
   WRITTEN_BYTES_PER_WORK = 32,
 };
 
+/* This asks the sandbox for a folder. The search reads no file of the project. */
+EXPORTED const char farkas_project[] = "";
+
 struct file {
   char name[MAX_NAME];
   struct argument argument;
@@ -62,7 +65,7 @@ static long open_folder(long parent, const char *name) {
 }
 
 void prepare_worker_folders(void) {
-  for (int i = 0; i < COUNT(files.folders) && !language.is_cpp && farkas_has_folder(); i++) {
+  for (int i = 0; i < COUNT(files.folders) && farkas_has_folder(); i++) {
     char name[MAX_NAME];
     snprintf(name, sizeof name, "%s-%ld", i ? "other-worker" : "worker", SYSTEM_CALL(getpid, 0));
     SYSTEM_CALL(mkdirat, AT_FDCWD, (long)name, S_IRWXU);
@@ -74,16 +77,14 @@ static struct file *add_file(struct step *step, int k) {
   if (files.count == MAX_FILES) {
     discard(LOST_BY_LIMIT, "");
   }
-  if (!language.is_cpp && !(settings.has_folder && farkas_has_folder())) {
+  if (!settings.has_folder || !farkas_has_folder()) {
     discard(LOST_BY_NO_FOLDER, "");
   }
   struct file *file = &files.given[files.count++];
   step->arguments[k].value = 0;
   step->times = 1;
   file->argument = step->arguments[k];
-  /* In a C++ suite, the number in the path varies. */
-  sprintf(file->name, language.is_cpp ? "/proc/self/fd/%d" : "file%d",
-          files.count + language.is_cpp * 3 * layout.spacing);
+  sprintf(file->name, "file%d", files.count);
   return file;
 }
 
@@ -151,25 +152,6 @@ long open_for_descriptor(int file) {
   return SYSTEM_CALL(openat, files.current, (long)files.given[file].name, O_RDWR);
 }
 
-long open_given_file(int reads, const char *path) {
-  for (const struct file *each = files.given; reads && each < files.given + files.count; each++) {
-    if (strcmp(each->name, path) == 0) {
-      long descriptor = adopt_descriptor(SYSTEM_CALL(memfd_create, (long)"farkas"));
-      fill(descriptor, each);
-      SYSTEM_CALL(lseek, descriptor, 0, SEEK_SET);
-      return descriptor;
-    }
-  }
-  if (reads) {
-    learn_path(path);
-  }
-  /* The suite has the real system, where only the empty path is sure to be missing. */
-  if (*path) {
-    discard(LOST_BY_OUTSIDE_PATH, path);
-  }
-  return -ENOENT;
-}
-
 /* Marks the parameter of the only argument so far that has a text or a number. */
 static void learn_parameter(const char *path, int number) {
   struct parameter *found = 0;
@@ -203,7 +185,7 @@ void learn_path(const char *path) {
 }
 
 void learn_descriptor(int number) {
-  if (!language.is_cpp && settings.has_folder) {
+  if (settings.has_folder) {
     learn_parameter(0, number);
   }
 }
@@ -280,7 +262,7 @@ void reverse_entries(byte *entries, long size) {
 }
 
 int uses_folder(void) {
-  return !language.is_cpp && (files.current || files.count > 0);
+  return files.current || files.count > 0;
 }
 
 static void empty_folder(long folder, int depth) {

@@ -1,6 +1,6 @@
 /*
  * The folder of a run, and the files that a test gives to the library. A run pays for them only
- * when the library touches a file. A C++ suite has no folder, and keeps its files in memory.
+ * when the library touches a file.
  */
 #ifndef FARKAS_FILES_H
 #define FARKAS_FILES_H
@@ -23,9 +23,6 @@ void enter_folder(void);
 
 /* Opens the given file with an index for reading and writing. */
 long open_for_descriptor(int file);
-
-/* Answers a call of a C++ library that has a path. */
-long open_given_file(int reads, const char *path);
 
 /* A parameter is a path if the library looks for a file of its text, which no other argument has.
  */

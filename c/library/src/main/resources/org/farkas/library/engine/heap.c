@@ -18,13 +18,22 @@ byte *paint(byte *start, size_t size) {
   return start;
 }
 
+static size_t room_for(size_t size, size_t alignment) {
+  return ((size + 15) & -16) + 2 * GAP + layout.spacing
+         + (alignment > MALLOC_ALIGNMENT ? alignment : 0);
+}
+
+int heap_has_room(size_t size, size_t alignment) {
+  return (size | alignment) <= MAX_BLOCK_BYTES
+         && heap.start + heap.used + room_for(size, alignment) <= HEAP_BYTES
+         && heap.block_count < MAX_BLOCKS;
+}
+
 byte *allocate(size_t size, size_t alignment, int of_test) {
-  size_t room = ((size + 15) & -16) + 2 * GAP + layout.spacing
-                + (alignment > MALLOC_ALIGNMENT ? alignment : 0);
-  if ((size | alignment) > MAX_BLOCK_BYTES || heap.start + heap.used + room > HEAP_BYTES
-      || heap.block_count == MAX_BLOCKS) {
+  if (!heap_has_room(size, alignment)) {
     discard(LOST_BY_MEMORY, "");
   }
+  size_t room = room_for(size, alignment);
   byte *base = HEAP + (layout.descends ? HEAP_BYTES - heap.used - room : heap.start + heap.used);
   byte *start = (byte *)(((uintptr_t)base + GAP + alignment - 1) & -alignment);
   heap.used += room;

@@ -52,6 +52,8 @@ extern struct layout layout;
  */
 byte *paint(byte *start, size_t size);
 
+int heap_has_room(size_t size, size_t alignment);
+
 /* Allocates a block. No address is used twice in a run. The number of a block stands before it. */
 byte *allocate(size_t size, size_t alignment, int of_test);
 

@@ -6,9 +6,6 @@
 /* The thunks of C choose the copy of the library themselves. */
 const struct language language = {.suite_checks_leaks = 1, .mutated_thunks = farkas_thunks};
 
-/* This asks the sandbox for a folder. The search reads no file of the project. */
-EXPORTED const char farkas_project[] = "";
-
 struct thunk_extra farkas_extra;
 long farkas_lengths[MAX_LENGTHS];
 

@@ -45,7 +45,7 @@ EXPORTED const char *farkas_calls(void) {
   return taken;
 }
 
-int checks_objects(void) {
+int checks_object(UNUSED size_t size, UNUSED size_t alignment) {
   return 1;
 }
 

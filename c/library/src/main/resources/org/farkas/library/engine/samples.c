@@ -68,7 +68,8 @@ int takes_sample(const struct step *step, int k) {
   }
   return step->arguments[k].mode == IN_FILE
          || (library.types[parameter->type].size == 1 && !parameter->elements
-             && !parameter->by_value && !parameter->was_cell && !lists_elements(operation_of(step))
+             && (language.is_cpp || !parameter->by_value) && !parameter->was_cell
+             && !lists_elements(operation_of(step))
              && (parameter->partner < 0 || parameter_of(step, parameter->partner)->bits >= 32));
 }
 

@@ -33,9 +33,8 @@ enum {
   PATH_FIRST = 4,
   PATH_SECOND = 8,
   WRITES = 16, /* It may change the contents of a file. */
-  IN_ANY_SUITE = 32, /* Even a suite without a folder may make it. */
-  ONLY_LOOKS = 64, /* If its path is missing, an argument with that text is meant to be a file. */
-  KNOWN = 128,
+  ONLY_LOOKS = 32, /* If its path is missing, an argument with that text is meant to be a file. */
+  KNOWN = 64,
 };
 
 #define ON_DESCRIPTOR (KNOWN | TAKES_DESCRIPTOR)
@@ -43,10 +42,10 @@ enum {
 #define ON_PATH_AT (KNOWN | TAKES_DESCRIPTOR | PATH_SECOND)
 
 static const byte file_calls[] = {
-    [SYS_read] = ON_DESCRIPTOR | IN_ANY_SUITE,
-    [SYS_close] = ON_DESCRIPTOR | IN_ANY_SUITE,
-    [SYS_lseek] = ON_DESCRIPTOR | IN_ANY_SUITE,
-    [SYS_fstat] = ON_DESCRIPTOR | IN_ANY_SUITE,
+    [SYS_read] = ON_DESCRIPTOR,
+    [SYS_close] = ON_DESCRIPTOR,
+    [SYS_lseek] = ON_DESCRIPTOR,
+    [SYS_fstat] = ON_DESCRIPTOR,
     [SYS_write] = ON_DESCRIPTOR | WRITES,
     [SYS_writev] = ON_DESCRIPTOR | WRITES,
     [SYS_pwrite64] = ON_DESCRIPTOR | WRITES,
@@ -202,18 +201,9 @@ static long call_on_file(long number, long *arguments) {
   if (kind & TAKES_DESCRIPTOR && use_descriptor(number, is_status, arguments, &result)) {
     return result;
   }
-  if (path && language.is_cpp) {
-    if (number != SYS_openat) {
-      discard(LOST_BY_NO_FOLDER, "");
-    }
-    /* The C library looks for settings of the machine in this way, and can do without them. */
-    if (*path == '/' && flags == (O_RDONLY | O_CLOEXEC)) {
-      return -ENOENT;
-    }
-    return open_given_file((flags & O_ACCMODE) == O_RDONLY, path);
-  }
-  if (language.is_cpp && !(kind & IN_ANY_SUITE) && !is_status) {
-    refuse(number);
+  /* The C library looks for settings of the machine in this way, and can do without them. */
+  if (language.is_cpp && path && *path == '/' && flags == (O_RDONLY | O_CLOEXEC)) {
+    return -ENOENT;
   }
   if (path || number == SYS_getcwd) {
     enter_folder();

@@ -12,7 +12,7 @@ static __attribute__((unused)) struct farkas_data farkas_read_file(int file)
     struct farkas_data data;
 
     data.size = size < 0 ? 0 : (size_t)size;
-    data.bytes = calloc(data.size + 1, 1);
+    data.bytes = (char *)calloc(data.size + 1, 1);
     farkas_seek(file, 0, SEEK_SET);
     farkas_read_from(file, data.bytes, data.size);
     farkas_close_file(file);

@@ -561,8 +561,10 @@ public final class CProject implements Project, AutoCloseable {
     Predicate<Path> chosen =
         file -> filter.takes(file) && system.stream().noneMatch(file::startsWith);
     tree.stream()
-        .map(folder -> new UnreachedHeaders(layout.root(), layout.resolve(""), folder, sources))
-        .flatMap(headers -> headers.besides(read, chosen).stream())
+        .map(
+            folder ->
+                new UnreachedHeaders(layout.root(), layout.resolve(""), folder, sources, chosen))
+        .flatMap(headers -> headers.besides(read).stream())
         .map(
             each ->
                 Untested.ofFile(

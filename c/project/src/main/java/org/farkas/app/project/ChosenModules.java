@@ -3,6 +3,7 @@ package org.farkas.app.project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.Budget;
@@ -53,7 +54,11 @@ record ChosenModules(ProjectSources sources, List<ModuleSource> modules, Optiona
       found = new ProjectSources(listed.root(), List.of());
       chosen = HeaderLibrary.host(found, listed.files().getFirst().file(), out);
     } else if (!library.isEmpty()) {
-      chosen = HeaderLibrary.hosts(found, library, out).stream().map(inventory::asHost).toList();
+      chosen =
+          Stream.concat(
+                  HeaderLibrary.hosts(found, library, out).stream().map(inventory::asHost),
+                  found.chosen(filter).stream())
+              .toList();
     } else {
       chosen = found.chosen(filter);
     }

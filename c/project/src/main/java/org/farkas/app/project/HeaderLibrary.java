@@ -28,7 +28,9 @@ import org.farkas.source.language.FileKind;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
-/** The modules of a run that has only headers, when the project's own tests are not measured. */
+/**
+ * The modules of a library that has only headers, when the project's own tests are not measured.
+ */
 @NullMarked
 final class HeaderLibrary {
   /** The includers of a single header are searched among so many files around it. */
@@ -82,12 +84,16 @@ final class HeaderLibrary {
     return cpp ? Language.CPP : Language.C;
   }
 
-  /** The chosen headers with function bodies. */
-  static List<Path> headers(ProjectSources sources, FileFilter filter, OutputFolder out) {
+  /** The chosen headers with function bodies that none of the chosen sources includes. */
+  static List<Path> headers(
+      ProjectSources sources, List<Path> chosen, FileFilter filter, OutputFolder out) {
     Path root = sources.root();
     Set<Path> built = sources.files().stream().map(ModuleSource::file).collect(Collectors.toSet());
-    return new UnreachedHeaders(root, ProjectFiles.real(out.path()), root, built)
-        .besides(Set.of(), filter::takes);
+    Set<Path> read =
+        new IncludeGraph(root, chosen.isEmpty() ? List.of() : IncludeGraph.files(root))
+            .includedBy(chosen);
+    return new UnreachedHeaders(root, ProjectFiles.real(out.path()), root, built, filter::takes)
+        .besides(read);
   }
 
   /** Writes the host of a header for which {@link #isCppHeader} holds. */

@@ -57,7 +57,7 @@ final class ProjectInventory {
   /** For paths from the root. */
   final FileFilter filter;
 
-  /** The headers that a run tests if the project has only headers. */
+  /** The headers that a run tests through hosts, because no source in scope includes them. */
   final List<Path> headerLibrary;
 
   private final Path home;
@@ -127,9 +127,24 @@ final class ProjectInventory {
       unusedGlobs().forEach(user::note);
     }
     this.headerLibrary =
-        !measures && chosen.isEmpty() && !selection.isSourceFile()
-            ? HeaderLibrary.headers(sources, filter, new OutputFolder(results, "", true))
-            : List.of();
+        measures || selection.isSourceFile() ? List.of() : headerLibrary(chosen, results);
+  }
+
+  /** Beside sources, only C++ headers count that outweigh them, and that none of them includes. */
+  private List<Path> headerLibrary(List<ModuleSource> chosen, Path results) {
+    if (chosen.stream().anyMatch(it -> targetOf(it).kind() == BuildTarget.Kind.LIBRARY)) {
+      return List.of();
+    }
+    Path root = sources.root();
+    List<Path> files = chosen.stream().map(ModuleSource::file).toList();
+    List<Path> headers =
+        HeaderLibrary.headers(sources, files, filter, new OutputFolder(results, "", true));
+    List<Path> ofCpp =
+        headers.stream().filter(it -> HeaderText.of(root.resolve(it)).needsCpp()).toList();
+    boolean outweighs =
+        bytes(ofCpp.stream().map(root::resolve).toList())
+            > bytes(files.stream().map(root::resolve).toList());
+    return chosen.isEmpty() ? headers : outweighs ? ofCpp : List.of();
   }
 
   private BuildDescription describe(BuildInspector inspector) {

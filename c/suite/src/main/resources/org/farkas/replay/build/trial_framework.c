@@ -89,12 +89,12 @@ static void *farkas_open_other(const char *name, const char *mode) {
  * test has made in memory can be read. The library search judges each path itself.
  */
 __attribute__((weak)) void *fopen(const char *name, const char *mode) {
-  if (farkas_uses_gate() && (farkas_has_folder() || farkas_project == NULL)) {
-    return _IO_fopen(name, mode);
-  }
-  int own = farkas_descriptor_in(name);
+  int own = farkas_watch_call == NULL ? farkas_descriptor_in(name) : -1;
   if (own > 2 && mode[0] == 'r' && farkas_call3(__NR_lseek, own, 0, 0) == 0) {
     return fdopen(farkas_copy_of(own), mode);
+  }
+  if (farkas_uses_gate() && (farkas_has_folder() || farkas_project == NULL)) {
+    return _IO_fopen(name, mode);
   }
   unsigned i = 0;
   while (name[i] != 0 && name[i] == farkas_temporary_name[i]) {

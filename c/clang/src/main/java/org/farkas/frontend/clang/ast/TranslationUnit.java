@@ -1,8 +1,40 @@
 package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXChildVisit_Continue;
+import static org.bytedeco.llvm.global.clang.CXCursor_MacroExpansion;
+import static org.bytedeco.llvm.global.clang.CXDiagnostic_Error;
+import static org.bytedeco.llvm.global.clang.CXTranslationUnit_DetailedPreprocessingRecord;
 import static org.bytedeco.llvm.global.clang.CXTranslationUnit_ForSerialization;
+import static org.bytedeco.llvm.global.clang.CXTranslationUnit_Incomplete;
+import static org.bytedeco.llvm.global.clang.CXTranslationUnit_KeepGoing;
+import static org.bytedeco.llvm.global.clang.CXTranslationUnit_None;
+import static org.bytedeco.llvm.global.clang.CXVisit_Continue;
+import static org.bytedeco.llvm.global.clang.clang_Location_isFromMainFile;
+import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
+import static org.bytedeco.llvm.global.clang.clang_TargetInfo_dispose;
+import static org.bytedeco.llvm.global.clang.clang_TargetInfo_getPointerWidth;
+import static org.bytedeco.llvm.global.clang.clang_TargetInfo_getTriple;
+import static org.bytedeco.llvm.global.clang.clang_Type_visitFields;
+import static org.bytedeco.llvm.global.clang.clang_defaultDiagnosticDisplayOptions;
+import static org.bytedeco.llvm.global.clang.clang_disposeDiagnostic;
+import static org.bytedeco.llvm.global.clang.clang_disposeTranslationUnit;
+import static org.bytedeco.llvm.global.clang.clang_formatDiagnostic;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
+import static org.bytedeco.llvm.global.clang.clang_getDiagnostic;
+import static org.bytedeco.llvm.global.clang.clang_getDiagnosticLocation;
+import static org.bytedeco.llvm.global.clang.clang_getDiagnosticSeverity;
+import static org.bytedeco.llvm.global.clang.clang_getFileName;
+import static org.bytedeco.llvm.global.clang.clang_getLocationForOffset;
+import static org.bytedeco.llvm.global.clang.clang_getNumDiagnostics;
+import static org.bytedeco.llvm.global.clang.clang_getSpellingLocation;
+import static org.bytedeco.llvm.global.clang.clang_getTranslationUnitCursor;
+import static org.bytedeco.llvm.global.clang.clang_getTranslationUnitTargetInfo;
+import static org.bytedeco.llvm.global.clang.clang_isPreprocessing;
+import static org.bytedeco.llvm.global.clang.clang_parseTranslationUnit2;
 import static org.bytedeco.llvm.global.clang.clang_saveTranslationUnit;
+import static org.bytedeco.llvm.global.clang.clang_visitCXXBaseClasses;
+import static org.bytedeco.llvm.global.clang.clang_visitChildren;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +100,17 @@ public final class TranslationUnit implements AutoCloseable {
     return new TranslationUnit(parse(file, flags, CXTranslationUnit_KeepGoing));
   }
 
-  /** The same for C++ headers that later files will {@linkplain #precompileTo include}. */
+  /** The same, but function templates get no bodies, and no faulty name is corrected. */
+  public static TranslationUnit parseCalls(Path file, List<String> flags) {
+    return new TranslationUnit(
+        parse(
+            file,
+            Stream.concat(flags.stream(), Stream.of("-fno-spell-checking", "-ferror-limit=0"))
+                .toList(),
+            CXTranslationUnit_KeepGoing | CXTranslationUnit_Incomplete));
+  }
+
+  /** Parses C++ headers that later files will {@linkplain #precompileTo include}. */
   public static TranslationUnit parseHeaders(Path file, List<String> flags) {
     return new TranslationUnit(
         parse(

@@ -127,7 +127,7 @@ final class CppDecisions {
       return true;
     }
     if (kind == CXCursor_SwitchStmt && !CppSyntax.concreteSwitch(node)) {
-      skip(node, "a switch that depends on a template parameter");
+      skip(node, "a switch whose labels depend on a template parameter");
       return true;
     }
     Optional<List<AstNode>> evaluated = CppSyntax.evaluated(node);

@@ -6,7 +6,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_CXXFunctionalCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXReinterpretCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXStaticCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXTypeidExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConceptSpecializationExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
@@ -60,15 +59,11 @@ public final class CppSyntax {
     return statement.children().stream().anyMatch(each -> each.kind() == CXCursor_VarDecl);
   }
 
-  /** Whether the compiler knows the operand's type and the labels of a switch without arguments. */
+  /** Whether the labels of a switch have the same values in all instances of its template. */
   static boolean concreteSwitch(AstNode statement) {
     AstNode operand = statement.child(statement.children().size() - 2);
-    return Expressions.integer(operand) && concreteLabels(statement.lastChild());
-  }
-
-  private static boolean concreteLabels(AstNode node) {
-    return (node.kind() != CXCursor_CaseStmt || node.child(0).integerValue().isPresent())
-        && node.children().stream().allMatch(CppSyntax::concreteLabels);
+    return (Expressions.integer(operand) || SwitchLabels.first(statement).isPresent())
+        && SwitchLabels.of(statement).allMatch(it -> SwitchLabels.value(it).isPresent());
   }
 
   /** The children that may be evaluated at run time, if these are not all of them. */

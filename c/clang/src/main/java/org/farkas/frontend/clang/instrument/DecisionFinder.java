@@ -1,6 +1,45 @@
 package org.farkas.frontend.clang.instrument;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXTryStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundLiteralExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_DoStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_EnumDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_GCCAsmStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_GenericSelectionExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_MSAsmStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_StaticAssert;
+import static org.bytedeco.llvm.global.clang.CXCursor_StringLiteral;
+import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_TypedefDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Enum;
+import static org.bytedeco.llvm.global.clang.CXType_IncompleteArray;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_VariableArray;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getVarDeclInitializer;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
+import static org.bytedeco.llvm.global.clang.clang_equalCursors;
+import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+import static org.bytedeco.llvm.global.clang.clang_getTypedefDeclUnderlyingType;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -262,15 +301,23 @@ public final class DecisionFinder {
   private void visitSwitch(AstNode node) {
     AstNode operand = node.child(node.children().size() - 2);
     if (!original.spelledInSystemHeader(node) && !Expressions.constant(operand)) {
-      sites.add(
-          cpp && operand.canonicalTypeKind() == CXType_Enum
-              ? Instrumenter.scopedSwitch(switches.size(), operand)
-              : new Site.Switch(switches.size(), operand.start(), operand.end()));
+      sites.add(switchSite(node, operand));
       switches.add(switchReader.read(switches.size(), function, node));
       switchOffsets.add(node.start());
       switchesByOperand.put(operand.start(), switches.getLast());
     }
     visitFrom(node, 0);
+  }
+
+  private Site switchSite(AstNode statement, AstNode operand) {
+    if (cpp && !Expressions.integer(operand)) {
+      AstNode label = SwitchLabels.first(statement).orElseThrow();
+      return Instrumenter.dependentSwitch(
+          switches.size(), operand, preprocessed.substring(label.start(), label.end()));
+    }
+    return cpp && operand.canonicalTypeKind() == CXType_Enum
+        ? Instrumenter.scopedSwitch(switches.size(), operand)
+        : new Site.Switch(switches.size(), operand.start(), operand.end());
   }
 
   private void visitVariable(AstNode node) {

@@ -1,6 +1,13 @@
 package org.farkas.frontend.clang.instrument;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXTryStmt;
+import static org.bytedeco.llvm.global.clang.CXLinkage_Internal;
+import static org.bytedeco.llvm.global.clang.CXType_Int;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isFunctionInlined;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
+import static org.bytedeco.llvm.global.clang.clang_getResultType;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -182,11 +189,21 @@ public final class Instrumenter {
 
   /** Marks a switch on an {@code enum class}, which is not promoted. */
   static Site scopedSwitch(int id, AstNode operand) {
+    return switchOn(id, operand, "(", ")");
+  }
+
+  /** Marks a switch in a template. The label gives an object, such as an atomic one, its type. */
+  static Site dependentSwitch(int id, AstNode operand, String label) {
+    return switchOn(id, operand, "true ? (", ") : (" + label.replace('\n', ' ') + ")");
+  }
+
+  private static Site switchOn(int id, AstNode operand, String before, String after) {
     return new Site.Text(
         operand.start(),
         operand.end(),
-        "({ auto __farkas_s%d = (".formatted(id),
-        "); __farkas_switch(%1$d, (long long)__farkas_s%1$d); __farkas_s%1$d; })".formatted(id));
+        "({ auto __farkas_s%d = %s".formatted(id, before),
+        "%2$s; __farkas_switch(%1$d, (long long)__farkas_s%1$d); __farkas_s%1$d; })"
+            .formatted(id, after));
   }
 
   /**

@@ -1,6 +1,18 @@
 package org.farkas.frontend.clang.instrument;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
+import static org.bytedeco.llvm.global.clang.CXType_Char_S;
+import static org.bytedeco.llvm.global.clang.CXType_Int;
+import static org.bytedeco.llvm.global.clang.CXType_Int128;
+import static org.bytedeco.llvm.global.clang.CXType_Long;
+import static org.bytedeco.llvm.global.clang.CXType_LongLong;
+import static org.bytedeco.llvm.global.clang.CXType_SChar;
+import static org.bytedeco.llvm.global.clang.CXType_Short;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
+import static org.bytedeco.llvm.global.clang.clang_isStatement;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +40,10 @@ final class SwitchReader {
     AstNode operand = statement.child(statement.children().size() - 2);
     CXType type = operand.canonicalType();
     SourceSpan where = original.where(Expressions.withoutParentheses(operand));
-    int widthBits = (int) (8 * clang_Type_getSizeOf(type));
-    boolean signed = signed(type);
+    // in a template, the mark converts the operand of any instance to long long
+    boolean dependent = !Expressions.integer(operand) || clang_Type_getSizeOf(type) < 0;
+    int widthBits = dependent ? Long.SIZE : (int) (8 * clang_Type_getSizeOf(type));
+    boolean signed = dependent || signed(type);
     if (widthBits > 64) {
       throw unsupported(where, "a switch on " + widthBits + "-bit values");
     }
@@ -97,7 +111,7 @@ final class SwitchReader {
   }
 
   private static long value(AstNode node, SourceSpan where) {
-    return node.integerValue()
+    return SwitchLabels.value(node)
         .orElseThrow(() -> unsupported(where, "a case label that is not an integer constant"));
   }
 

@@ -118,6 +118,12 @@ public record CppInterface(
       return form instanceof CallForm.Allocation;
     }
 
+    /** Whether it gives arguments to a template. These apply to all templates of its name. */
+    public boolean namesInstance() {
+      return (form instanceof CallForm.Method(String method) && method.endsWith(">"))
+          || (form instanceof CallForm.Function(String function) && function.endsWith(">"));
+    }
+
     public boolean isMethod() {
       return !parameters.isEmpty() && parameters.getFirst().name().equals(RECEIVER);
     }

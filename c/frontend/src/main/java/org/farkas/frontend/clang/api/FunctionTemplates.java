@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.api.UsedInstances.Use;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
@@ -24,19 +27,21 @@ import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Chooses instances of a function template: those that the project's tests and examples name, and
- * the first two usual ones that meet its constraints. An iterator is a pointer, a callable is a
- * pointer to a function, a point in time gets a duration, a size is small, and a pack gets one
- * argument.
+ * Chooses instances of a function template: those of the project's tests and examples, or else the
+ * first two usual ones that meet its constraints. An iterator is a pointer, a callable is a pointer
+ * to a function, a point in time gets a duration, a size is small, and a pack gets one argument.
  */
 @NullMarked
 record FunctionTemplates(CallReader calls, TemplateProbes probes) {
-  private static final int MAX_INSTANCES = 8;
+  /** Arguments that callers must write often choose the behaviour, as in {@code get<bool>()}. */
+  private static final int MAX_WRITTEN = 8;
+
+  private static final int MAX_DEDUCED = 3;
   private static final int MAX_USUAL = 2;
   private static final List<String> ANY_TYPE =
       List.of("int", "std::string", "double", "unsigned", "std::vector<int>");
   private static final Pattern PARAMETER = Pattern.compile("(?:type|value)-parameter-\\d+-(\\d+)");
-  private static final Pattern OUTER_COMMA = Pattern.compile(",(?![^<>]*>)");
+
   private static final Pattern ITERATOR = Pattern.compile("\\w*It\\d?|\\w*[iI]ter(at\\w*|_?\\w?)");
 
   List<CXCursor> instances(CXCursor template, Optional<CXType> owner) {
@@ -53,12 +58,6 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
                     CppNames.of(it.type()).replaceAll("(?<![\\w:])time_point<", "std::chrono::$0"))
             .map(it -> numbered(it.replaceFirst("\\.\\.\\.$", ""), parameters(template)))
             .toList();
-    List<List<String>> used =
-        constructs
-            ? List.of()
-            : probes.usedArguments(Cursors.name(template)).stream()
-                .map(it -> OUTER_COMMA.splitAsStream(it).toList())
-                .toList();
     int deduced =
         PARAMETER
             .matcher(String.join(" ", types))
@@ -66,22 +65,36 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
             .mapToInt(it -> Integer.parseInt(it.group(1)) + 1)
             .max()
             .orElse(0);
-    List<List<String>> usual =
-        deduced == 0 && !used.isEmpty() ? List.of() : usual(template, Math.max(1, deduced), types);
-    return Stream.concat(
-            used.stream().flatMap(it -> probe(template, owner, types, it)).limit(MAX_INSTANCES),
-            usual.stream().flatMap(it -> probe(template, owner, types, it)).limit(MAX_USUAL))
-        .toList();
+    probes.meetsTemplates = true;
+    List<CXCursor> used =
+        probes.used.ofFunction(new AstNode(calls.unit(), template, null, 0)).stream()
+            .flatMap(it -> probe(template, owner, it))
+            .toList()
+            .stream()
+            .filter(it -> !calls.of(it, new CallReader.Place(owner, List.of())).isEmpty())
+            .limit(deduced == 0 ? MAX_WRITTEN : MAX_DEDUCED)
+            .toList();
+    return !used.isEmpty()
+        ? used
+        : usual(template, Math.max(1, deduced), types).stream()
+            .flatMap(it -> substituted(template, types, it).stream())
+            .flatMap(it -> probe(template, owner, it))
+            .limit(MAX_USUAL)
+            .toList();
   }
 
   private List<AstNode> parameters(CXCursor template) {
-    return new AstNode(calls.unit(), template, null, 0)
-        .children().stream()
-            .filter(
-                it ->
-                    it.kind() == CXCursor_TemplateTypeParameter
-                        || it.kind() == CXCursor_NonTypeTemplateParameter)
-            .toList();
+    return parameters(new AstNode(calls.unit(), template, null, 0));
+  }
+
+  /** The types and values that a template of a function or class takes. */
+  static List<AstNode> parameters(AstNode template) {
+    return template.children().stream()
+        .filter(
+            it ->
+                it.kind() == CXCursor_TemplateTypeParameter
+                    || it.kind() == CXCursor_NonTypeTemplateParameter)
+        .toList();
   }
 
   /** Clang spells the type parameters by their positions, but the others by their names. */
@@ -154,31 +167,39 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
     return ANY_TYPE;
   }
 
-  private Stream<CXCursor> probe(
-      CXCursor template, Optional<CXType> owner, List<String> types, List<String> arguments) {
+  /** The call with some arguments for the template; empty if they are too few. */
+  private static Optional<Use> substituted(
+      CXCursor template, List<String> types, List<String> arguments) {
+    Function<MatchResult, String> argument =
+        it -> {
+          int index = Integer.parseInt(it.group(1));
+          return Matcher.quoteReplacement(
+              index < arguments.size() ? arguments.get(index) : it.group());
+        };
+    List<String> parameters =
+        types.stream().map(it -> PARAMETER.matcher(it).replaceAll(argument)).toList();
+    // The template arguments of a constructor or an operator cannot be written.
+    boolean isWritten =
+        !ClassReader.constructs(template) && !Cursors.name(template).startsWith("operator");
+    return Optional.of(
+            new Use(isWritten ? "<" + String.join(",", arguments) + ">" : "", parameters))
+        .filter(
+            _ ->
+                parameters.stream()
+                    .noneMatch(it -> it.contains("-parameter-") || it.contains("...")));
+  }
+
+  private Stream<CXCursor> probe(CXCursor template, Optional<CXType> owner, Use use) {
     String list =
-        PARAMETER
-            .matcher(
-                types.stream()
-                    .map("std::declval<%s>()"::formatted)
-                    .collect(Collectors.joining(", ")))
-            .replaceAll(
-                it -> {
-                  int index = Integer.parseInt(it.group(1));
-                  return Matcher.quoteReplacement(
-                      index < arguments.size() ? arguments.get(index) : it.group());
-                });
-    if (list.contains("-parameter-") || list.contains("...")) {
-      return Stream.empty();
-    }
+        use.parameters().stream()
+            .map("std::declval<%s>()"::formatted)
+            .collect(Collectors.joining(", "));
     boolean constructs = ClassReader.constructs(template);
     String name = Cursors.name(template);
-    // The template arguments of a constructor or an operator cannot be written.
     String callee =
         constructs
             ? owner.map(CppNames::unqualified).orElse("")
-            : callee(template, owner)
-                + (name.startsWith("operator") ? "" : "<" + String.join(",", arguments) + ">");
+            : callee(template, owner) + use.arguments();
     return probes
         .callee(
             "%s(%s)".formatted(callee, list),

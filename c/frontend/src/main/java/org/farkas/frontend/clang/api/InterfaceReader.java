@@ -91,14 +91,17 @@ final class InterfaceReader {
         .forEach(it -> probes.take(it.children()));
     declarations.read(top).forEach(all -> all.forEach(it -> add(it, Optional.empty(), all)));
     StandardTypes standard = new StandardTypes(values, calls, classes);
-    for (int i = 0; i < Math.min(values.met.size(), MAX_CLASSES); i++) {
-      CXType each = values.met.get(i);
-      if (each.kind() == CXType_Record && !Cursors.inSystemHeader(each)) {
-        addClass(each);
-      } else {
-        standard.add(each);
+    int next = 0;
+    do {
+      for (; next < Math.min(values.met.size(), MAX_CLASSES); next++) {
+        CXType each = values.met.get(next);
+        if (each.kind() == CXType_Record && !Cursors.inSystemHeader(each)) {
+          addClass(each);
+        } else {
+          standard.add(each);
+        }
       }
-    }
+    } while (declarations.inventInstance());
     List<CXType> own =
         values.met.stream()
             .filter(it -> it.kind() == CXType_Record && !Cursors.inSystemHeader(it))

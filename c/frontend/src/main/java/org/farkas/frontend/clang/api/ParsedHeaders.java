@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.farkas.base.DebugLog;
 import org.farkas.frontend.clang.HeaderDeclarations;
 import org.farkas.frontend.clang.ast.IncludeErrors;
 import org.farkas.frontend.clang.ast.QueryCache;
@@ -49,35 +50,43 @@ public final class ParsedHeaders {
       Set<Path> definers) {}
 
   /**
+   * The project's tests and examples.
+   *
+   * @param files some of their C++ sources, with absolute paths
+   */
+  public record Callers(Collection<String> texts, List<Path> files) {}
+
+  /**
    * Parses the headers.
    *
    * @param includes the lines that include them
    * @param isPublic whether a header with an absolute path is one of them
    * @param isOwn whether it belongs to the project, and not to a copied library
-   * @param callers the texts of the project's tests and examples
    */
   public ParsedHeaders(
       String includes,
       List<String> flags,
       Predicate<Path> isPublic,
       Predicate<Path> isOwn,
-      Collection<String> callers,
+      Callers callers,
       Path scratch)
       throws IOException {
     Set<String> usedMembers =
-        callers.stream()
+        callers.texts.stream()
             .flatMap(it -> ACCESS.matcher(it).results())
             .map(it -> it.group(1))
             .collect(Collectors.toSet());
     this.scratch = scratch;
     this.arguments = new ArrayList<>(HeaderDeclarations.arguments(Language.CPP, flags));
-    this.probes = new TemplateProbes(callers);
+    this.probes = new TemplateProbes();
     this.readers = unit -> new InterfaceReader(unit, isPublic, isOwn, probes, usedMembers);
     Path file = Files.writeString(scratch.resolve("interface.cpp"), includes);
-    this.first = Readings.run(() -> readFirst(file, isPublic));
+    this.first = Readings.run(() -> readFirst(file, isPublic, isPublic.or(isOwn), callers.files));
   }
 
-  private FirstReading readFirst(Path file, Predicate<Path> isPublic) throws IOException {
+  private FirstReading readFirst(
+      Path file, Predicate<Path> isPublic, Predicate<Path> isOwn, List<Path> callers)
+      throws IOException {
     try (TranslationUnit unit = TranslationUnit.parseHeaders(file, arguments)) {
       FirstReading reading =
           QueryCache.during(
@@ -91,9 +100,28 @@ public final class ParsedHeaders {
               });
       if (reading.error.isEmpty() && probes.count() > 0) {
         arguments.addAll(unit.precompileTo(scratch.resolve("interface.pch")));
+        if (probes.meetsTemplates && !callers.isEmpty()) {
+          readCallers(callers, isOwn);
+          // This reading asks for the instances that they use.
+          QueryCache.during(() -> readers.apply(unit).read());
+        }
       }
       return reading;
     }
+  }
+
+  private void readCallers(List<Path> callers, Predicate<Path> isOwn) throws IOException {
+    Path file = Files.writeString(scratch.resolve("callers.cpp"), UsedInstances.joined(callers));
+    try (TranslationUnit unit = TranslationUnit.parseCalls(file, arguments)) {
+      DeclarationFiles files = new DeclarationFiles(unit);
+      QueryCache.during(
+          () -> {
+            probes.used.read(
+                unit, it -> files.isIn(it, callers::contains), it -> files.isIn(it, isOwn));
+            return true;
+          });
+    }
+    DebugLog.log("the instances in %d tests and examples are read", callers.size());
   }
 
   public FirstReading first() {

@@ -11,6 +11,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
 import static org.bytedeco.llvm.global.clang.CXCursor_TypeAliasDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_TypedefDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
+import static org.bytedeco.llvm.global.clang.CXType_Invalid;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isFunctionInlined;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -58,7 +60,10 @@ final class PublicDeclarations {
   private final Set<String> aliased = new HashSet<>();
 
   private final List<CXCursor> internalOperators = new ArrayList<>();
-  private final Map<String, Path> realPaths = new HashMap<>();
+  private final DeclarationFiles files;
+
+  /** By their qualified names, the class templates that may still lack an instance. */
+  private final SequencedMap<String, AstNode> templates = new LinkedHashMap<>();
 
   PublicDeclarations(
       TranslationUnit unit,
@@ -67,6 +72,7 @@ final class PublicDeclarations {
       TemplateProbes probes,
       ValueReader values) {
     this.unit = unit;
+    this.files = new DeclarationFiles(unit);
     // Headers that only include others publish what those declare, wherever they lie.
     this.isPublic =
         unit.topLevel().stream()
@@ -119,9 +125,7 @@ final class PublicDeclarations {
   }
 
   boolean isIn(CXCursor declaration, Predicate<Path> headers) {
-    String file = unit.fileLocation(new AstNode(unit, declaration, null, 0).location()).file();
-    return !file.isEmpty()
-        && headers.test(realPaths.computeIfAbsent(file, it -> ProjectFiles.real(Path.of(it))));
+    return files.isIn(declaration, headers);
   }
 
   private void visit(AstNode node) {
@@ -174,7 +178,7 @@ final class PublicDeclarations {
         node.children().stream()
             .filter(it -> it.kind() == CXCursor_FunctionTemplate && CppNames.isPublic(it.cursor()))
             .forEach(probes::study);
-        instances(node).forEach(values::meet);
+        meetInstances(node);
       }
       default -> {
         if (CppNames.isClass(node.kind())
@@ -195,35 +199,93 @@ final class PublicDeclarations {
     return CppNames.isClass(scope) || scope == CXCursor_ClassTemplate;
   }
 
-  /**
-   * That with default arguments, and those of tests and examples; else one for a stand-in, or for
-   * numbers.
-   */
-  private List<CXType> instances(AstNode template) {
+  /** That with default arguments, and those of tests and examples. */
+  private void meetInstances(AstNode template) {
     if (clang_isCursorDefinition(template.cursor()) == 0) {
-      return List.of();
+      return;
     }
-    String name = "::" + CppNames.qualified(template.cursor());
-    List<CXType> used =
-        Stream.concat(Stream.of(""), probes.usedArguments(template.spelling()).stream())
-            .flatMap(it -> probes.type(name + "<" + it + ">").stream())
-            .limit(MAX_INSTANCES)
+    probes.meetsTemplates = true;
+    String name = CppNames.qualified(template.cursor());
+    Stream.concat(Stream.of(name + "<>"), probes.used.ofClass(template).stream())
+        .flatMap(it -> probes.type("::" + it).stream())
+        .toList()
+        .stream()
+        .limit(MAX_INSTANCES)
+        .forEach(values::meet);
+    templates.put(name, template);
+    // The answers must be ready if a later reading finds no instance.
+    usual(template);
+  }
+
+  /** Gives the next class template without an instance one. Returns false if none is left. */
+  boolean inventInstance() {
+    Map<String, String> known = new HashMap<>();
+    for (CXType each : values.met) {
+      if (!CppTypes.template(each).isEmpty() && !Cursors.inSystemHeader(each)) {
+        CXCursor declaration = clang_getTypeDeclaration(each);
+        templates.remove(CppNames.qualified(declaration));
+        new AstNode(unit, declaration, null, 0)
+            .template()
+            .ifPresent(it -> noteArguments(it, each, known));
+      }
+    }
+    if (templates.isEmpty()) {
+      return false;
+    }
+    // A template that uses others stands after them, and its instance brings theirs.
+    AstNode template = templates.pollLastEntry().getValue();
+    likeOthers(template, known)
+        .map(List::of)
+        .orElseGet(() -> usual(template))
+        .forEach(values::meet);
+    return true;
+  }
+
+  /** A name such as {@code T} says nothing about its type. */
+  private static void noteArguments(AstNode template, CXType instance, Map<String, String> known) {
+    List<AstNode> parameters = FunctionTemplates.parameters(template);
+    List<CXType> arguments = CppTypes.arguments(instance);
+    for (int i = 0; i < Math.min(parameters.size(), arguments.size()); i++) {
+      if (parameters.get(i).spelling().length() > 1 && arguments.get(i).kind() != CXType_Invalid) {
+        known.putIfAbsent(parameters.get(i).spelling(), CppNames.of(arguments.get(i)));
+      }
+    }
+  }
+
+  /** Parameters of the same name take the same types in all templates of a library. */
+  private Optional<CXType> likeOthers(AstNode template, Map<String, String> known) {
+    List<String> arguments =
+        FunctionTemplates.parameters(template).stream()
+            .map(AstNode::spelling)
+            .takeWhile(known::containsKey)
+            .map(known::get)
             .toList();
-    // A template without methods is a trait, for which numbers may be no valid arguments.
-    List<CXType> usual =
+    return arguments.isEmpty()
+            || !hasMethods(template)
+            || probes.standIn(template).filter(StandIn::derives).isPresent()
+        ? Optional.empty()
+        : probes.type(
+            "::%s<%s>"
+                .formatted(CppNames.qualified(template.cursor()), String.join(", ", arguments)));
+  }
+
+  /** A template without methods is a trait, for which other types may be no valid arguments. */
+  private static boolean hasMethods(AstNode template) {
+    return template.children().stream().anyMatch(it -> it.kind() == CXCursor_CXXMethod);
+  }
+
+  /** A stand-in with its instance, or else an instance for numbers. */
+  private List<CXType> usual(AstNode template) {
+    List<CXType> ofNumbers =
         Stream.of("<int>", "<int, int>")
-            .filter(
-                _ -> template.children().stream().anyMatch(it -> it.kind() == CXCursor_CXXMethod))
-            .flatMap(it -> probes.type(name + it).stream())
+            .filter(_ -> hasMethods(template))
+            .flatMap(it -> probes.type("::" + CppNames.qualified(template.cursor()) + it).stream())
             .toList();
     List<CXType> faked =
         probes.standIn(template).stream()
             .flatMap(it -> Stream.of(it.name(), it.instance()))
             .flatMap(it -> probes.type("::" + it).stream())
             .toList();
-    if (!used.isEmpty()) {
-      return used;
-    }
-    return faked.size() == 2 ? faked : usual.stream().limit(1).toList();
+    return faked.size() == 2 ? faked : ofNumbers.stream().limit(1).toList();
   }
 }

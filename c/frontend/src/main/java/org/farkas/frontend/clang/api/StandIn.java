@@ -6,7 +6,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_CXXThisExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_NonTypeTemplateParameter;
-import static org.bytedeco.llvm.global.clang.CXCursor_TemplateTypeParameter;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 import static org.bytedeco.llvm.global.clang.clang_equalCursors;
 
@@ -83,13 +82,7 @@ record StandIn(String name, String instance, boolean derives, List<Method> metho
 
   /** For the first parameter that needs one. The parameters before it get numbers. */
   static Optional<StandIn> of(AstNode template) {
-    List<AstNode> parameters =
-        template.children().stream()
-            .filter(
-                it ->
-                    it.kind() == CXCursor_TemplateTypeParameter
-                        || it.kind() == CXCursor_NonTypeTemplateParameter)
-            .toList();
+    List<AstNode> parameters = FunctionTemplates.parameters(template);
     List<AstNode> nodes =
         template.children().stream()
             .filter(it -> Cursors.isFunction(it.kind()))

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
@@ -36,12 +35,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class TemplateProbes {
   static final String NAMESPACE = "farkas_probes";
-  private static final int MAX_USES = 12;
-  private static final Pattern USE =
-      Pattern.compile("\\b(\\w++)\\s*+<((?:[\\w\\s:,*]|'\\w'|<[\\w\\s:,*]*+>){0,80}+)>");
-
-  /** By the name of a template, how often the project's own code uses some arguments. */
-  private final Map<String, Map<String, Integer>> uses = new HashMap<>();
+  final UsedInstances used = new UsedInstances();
 
   /** By what each asks, its text with {@code %} for its name. */
   private final SequencedMap<String, String> asked = new LinkedHashMap<>();
@@ -53,25 +47,10 @@ final class TemplateProbes {
   /** By the qualified names of class templates. */
   private final SequencedMap<String, Optional<StandIn>> standIns = new LinkedHashMap<>();
 
+  /** Whether the public headers have templates of classes or functions. */
+  boolean meetsTemplates;
+
   final Set<String> namespaces = new TreeSet<>(Set.of("std"));
-
-  TemplateProbes(Collection<String> callers) {
-    callers.stream()
-        .flatMap(it -> USE.matcher(it).results())
-        .forEach(
-            it ->
-                uses.computeIfAbsent(it.group(1), _ -> new LinkedHashMap<>())
-                    .merge(it.group(2).strip().replaceAll("\\s+", " "), 1, Integer::sum));
-  }
-
-  /** The arguments that a template has most often in tests and examples. Some may be invalid. */
-  List<String> usedArguments(String template) {
-    return uses.getOrDefault(template, Map.of()).entrySet().stream()
-        .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-        .map(Map.Entry::getKey)
-        .limit(MAX_USES)
-        .toList();
-  }
 
   /** The member templates of an instance have no bodies, so the answer for their place is kept. */
   Map<Integer, TemplateNeeds> needs(AstNode template) {

@@ -24,7 +24,7 @@ static inline void row_remove(const char *path)
 }
 
 /* Makes some calls in a new, empty folder. */
-#define IN_FOLDER(...) do { row_enter_folder(); __VA_ARGS__; if (chdir("..") == 0) row_remove(row_folder); } while (0)
+#define IN_FOLDER(...) do { row_enter_folder(); TRY(__VA_ARGS__); if (chdir("..") == 0) row_remove(row_folder); } while (0)
 
 static inline char *farkas_write_file(const char *name, const void *bytes, size_t size)
 {

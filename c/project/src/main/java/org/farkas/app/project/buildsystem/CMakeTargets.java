@@ -32,6 +32,9 @@ final class CMakeTargets {
   private final Map<String, JsonNode> byId = new LinkedHashMap<>();
   private final Map<String, BuildTarget> byName = new HashMap<>();
 
+  /** Whether it installs something, but no target and no library. Its programs then use headers. */
+  private final boolean deliversOnlyFiles;
+
   /** A generator with several configurations lists each file once for each; the default counts. */
   final List<String> otherConfigurations = new ArrayList<>();
 
@@ -73,21 +76,42 @@ final class CMakeTargets {
     for (JsonNode each : chosen.path("targets")) {
       JsonNode target = RecordJson.tree(reply.resolve(each.path("jsonFile").asText()));
       byId.put(target.path("id").asText(), target);
-      byName.put(target.path("name").asText(), classified(target));
     }
+    this.deliversOnlyFiles =
+        chosen.at("/directories/0/hasInstallRule").asBoolean()
+            && byId.values().stream()
+                .noneMatch(it -> (it.has("install") && !isFetched(it)) || isOwnLibrary(it));
+    byId.values().forEach(it -> byName.put(it.path("name").asText(), classified(it)));
+  }
+
+  private boolean isOwnLibrary(JsonNode target) {
+    return !target.path("type").asText().equals("EXECUTABLE")
+        && !isFetched(target)
+        && target
+            .path("sources")
+            .valueStream()
+            .anyMatch(it -> it.has("compileGroupIndex") && !it.path("isGenerated").asBoolean());
+  }
+
+  private boolean isFetched(JsonNode target) {
+    return target.at("/paths/source").asText().startsWith(build.toString());
   }
 
   private BuildTarget classified(JsonNode target) {
     String name = target.path("name").asText();
-    if (target.at("/paths/source").asText().startsWith(build.toString())) {
+    if (isFetched(target)) {
       return new BuildTarget(name, BuildTarget.Kind.DEPENDENCY);
     }
     if (!target.path("type").asText().equals("EXECUTABLE")) {
       return new BuildTarget(name, BuildTarget.Kind.LIBRARY);
     }
-    return target.has("install")
-        ? new BuildTarget(name, BuildTarget.Kind.PROGRAM)
-        : BuildTarget.ofProgram(name);
+    if (target.has("install")) {
+      return new BuildTarget(name, BuildTarget.Kind.PROGRAM);
+    }
+    BuildTarget named = BuildTarget.ofProgram(name);
+    return deliversOnlyFiles && named.isProduct()
+        ? new BuildTarget(name, BuildTarget.Kind.EXAMPLE)
+        : named;
   }
 
   /** The target of an object file; empty if it belongs to another configuration. */

@@ -400,11 +400,7 @@ final class CLibrary extends OpenLibrary {
   List<String> flagsOfCalls() {
     return Stream.concat(
             files.getFirst().flags().original().stream(),
-            Stream.of(
-                "-iquote",
-                context.tests().toString(),
-                "-DFARKAS_SECONDS=2",
-                printer().projectFlag()))
+            Stream.of("-iquote", context.tests().toString(), "-DFARKAS_SECONDS=2", projectFlag()))
         .toList();
   }
 

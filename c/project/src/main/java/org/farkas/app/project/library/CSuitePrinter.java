@@ -20,7 +20,6 @@ import org.farkas.emit.LinkedSuite;
 import org.farkas.emit.PlainStyle;
 import org.farkas.emit.SuiteStyle;
 import org.farkas.emit.request.OtherFile;
-import org.farkas.emit.syntax.CharacterText;
 import org.farkas.job.output.OutputFile;
 import org.farkas.library.api.SystemStubs;
 import org.farkas.library.engine.Externals;
@@ -154,7 +153,8 @@ record CSuitePrinter(CLibrary library) {
     List<SuiteBuild.Part> parts = new ArrayList<>();
     parts.add(
         new SuiteBuild.Part(
-            "tests.c", Stream.concat(suite.flags().stream(), Stream.of(projectFlag())).toList()));
+            "tests.c",
+            Stream.concat(suite.flags().stream(), Stream.of(library.projectFlag())).toList()));
     for (OtherFile each : suite.others()) {
       Stream<String> common = hasEqualFlags() ? suite.flags().stream() : Stream.empty();
       Stream<String> own = each.renamings().stream().map(it -> headers.getOrDefault(it, it));
@@ -165,13 +165,8 @@ record CSuitePrinter(CLibrary library) {
         library.context.tests());
   }
 
-  /** A program that runs in a scratch folder finds the samples by an absolute path. */
-  String projectFlag() {
-    return "-DFARKAS_PROJECT=" + CharacterText.string(library.context.root() + "/");
-  }
-
   String printCalls(SequencedMap<String, LibraryCalls> tests) {
-    // A stored scenario does not say whether it touches files.
+
     boolean opensFiles =
         library.externals.replacements.values().stream().anyMatch(SystemStubs::opensFiles);
     List<LinkedSuite.Body> bodies =
@@ -183,12 +178,7 @@ record CSuitePrinter(CLibrary library) {
                         RowSheet.indented(
                             Statements.of(
                                 library.api(),
-                                new LibraryCalls(
-                                    it.getValue().scenario(),
-                                    opensFiles
-                                        || library.isProgram
-                                        || it.getValue().usesFolder()
-                                        || it.getValue().givesFiles()))),
+                                it.getValue().inFolderIf(opensFiles || library.isProgram))),
                         true))
             .toList();
     Set<String> words =

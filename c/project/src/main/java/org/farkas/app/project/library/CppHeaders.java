@@ -82,7 +82,7 @@ record CppHeaders(List<Path> headers, List<Path> included) {
               flags,
               Set.copyOf(left)::contains,
               context.sources().measured(),
-              texts.callers(),
+              new ParsedHeaders.Callers(texts.callers(), texts.cppCallers()),
               context.newFolder());
       ParsedHeaders.FirstReading read = parsed.first();
       if (read.error().isEmpty()) {

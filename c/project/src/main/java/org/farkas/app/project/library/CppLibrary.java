@@ -24,7 +24,6 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
 import org.farkas.base.Shell;
-import org.farkas.base.text.CLexer;
 import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.PlainCpp;
@@ -55,7 +54,7 @@ import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
-/** A C++ library. Its suite links the unchanged sources, and no test of it calls the system. */
+/** A C++ library. Its suite links the unchanged sources, and has no stubs for the system. */
 @NullMarked
 final class CppLibrary extends OpenLibrary {
   /** So many tests take as long to compile as the header of their framework. */
@@ -72,6 +71,7 @@ final class CppLibrary extends OpenLibrary {
   private final List<String> plainObjects;
   private final Optional<MeasuredSource> measuredHeaders;
   private final long frameworkMillis;
+  private final boolean opensFiles;
 
   /** A framework, and how long its header takes to compile. */
   private record Framework(Optional<TestFramework> kind, long millis) {}
@@ -143,6 +143,7 @@ final class CppLibrary extends OpenLibrary {
       Set<String> externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
       Set<String> undefined =
           LibraryProgram.undefined(externals, toolchain, true, linkFlags(), context.newFolder());
+      this.opensFiles = externals.stream().anyMatch(Externals::opensFiles);
       Map<String, String> replacements = Externals.ofCpp(externals, undefined);
       this.program =
           new LibraryProgram(objects, replacements, Language.CPP, linkFlags(), context.newFolder());
@@ -161,6 +162,7 @@ final class CppLibrary extends OpenLibrary {
               unit,
               framework.result().kind(),
               exposed.preamble(context.tests()::relativize),
+              context.tests().relativize(context.root()) + "/",
               missing);
       this.frameworkMillis = framework.result().millis();
       DebugLog.log(
@@ -311,6 +313,11 @@ final class CppLibrary extends OpenLibrary {
   }
 
   @Override
+  boolean hasFolder() {
+    return true;
+  }
+
+  @Override
   List<Path> headers() {
     return exposed.headers();
   }
@@ -417,13 +424,15 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   String printPlain(RowSheet sheet) {
-    return new LinkedCppSuite(unit, Optional.empty(), suite.includes(), suite.missing())
+    return new LinkedCppSuite(
+            unit, Optional.empty(), suite.includes(), suite.project(), suite.missing())
         .text(api().cpp().orElseThrow(), sheet);
   }
 
   @Override
   SuiteCompiler plainCompiler() {
-    return compiler(build(suite.fileName(), List.of(), List.of("-pthread")), context.tests());
+    return compiler(
+        build(suite.fileName(), List.of(projectFlag()), List.of("-pthread")), context.tests());
   }
 
   @Override
@@ -438,12 +447,11 @@ final class CppLibrary extends OpenLibrary {
             .map(
                 it ->
                     new LinkedCppSuite.Body(
-                        it.getKey(), RowSheet.indented(Statements.of(api(), it.getValue())), true))
+                        it.getKey(),
+                        RowSheet.indented(
+                            Statements.of(api(), it.getValue().inFolderIf(opensFiles))),
+                        true))
             .toList();
-    Set<String> words =
-        bodies.stream()
-            .flatMap(it -> CLexer.words(it.statements()).stream())
-            .collect(Collectors.toSet());
     String program = "findings_" + unit;
     String command =
         Stream.of(
@@ -455,8 +463,7 @@ final class CppLibrary extends OpenLibrary {
             .flatMap(List::stream)
             .map(Shell::word)
             .collect(Collectors.joining(" "));
-    return LibraryCalls.asBytes(
-        suite.findings(bodies, CppSupport.forCalls(api().cpp().orElseThrow(), words), command));
+    return LibraryCalls.asBytes(suite.findings(api().cpp().orElseThrow(), bodies, command));
   }
 
   @Override
@@ -465,7 +472,7 @@ final class CppLibrary extends OpenLibrary {
         Files.writeString(
             context.newFolder().resolve("calls.cpp"), calls, StandardCharsets.ISO_8859_1);
     List<String> flags = new ArrayList<>(flagsOfCalls());
-    flags.addAll(List.of("-iquote", context.tests().toString()));
+    flags.addAll(List.of("-iquote", context.tests().toString(), projectFlag()));
     return program.link(
         LibraryObject.compile(file, flags, file.resolveSibling("calls.o")).object(),
         program.meter(_ -> true),

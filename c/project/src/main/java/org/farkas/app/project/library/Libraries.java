@@ -188,7 +188,8 @@ public final class Libraries {
     List<ModuleSource> ofC = context.candidates(Language.C);
     List<ModuleSource> ofCpp = context.candidates(Language.CPP);
     List<ModuleSource> candidates = Stream.concat(ofC.stream(), ofCpp.stream()).toList();
-    double share = ofCpp.size() > ofC.size() ? CPP_SHARE : SHARE;
+    boolean isMostlyCpp = !ofCpp.isEmpty() && ofCpp.size() >= ofC.size();
+    double share = isMostlyCpp ? CPP_SHARE : SHARE;
     long millis =
         options.totalMillis().isPresent()
             ? (long) (share * options.totalMillis().getAsLong())
@@ -204,9 +205,7 @@ public final class Libraries {
     }
     context.user().status("library", "testing through the public interface");
     long compileMillis =
-        ofCpp.size() > ofC.size()
-            ? (long) (CPP_READING_SHARE * options.totalMillis().orElse(0))
-            : millis;
+        isMostlyCpp ? (long) (CPP_READING_SHARE * options.totalMillis().orElse(0)) : millis;
     LibraryCompiler compiler =
         new LibraryCompiler(
             context,

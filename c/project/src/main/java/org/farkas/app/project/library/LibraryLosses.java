@@ -246,7 +246,7 @@ final class LibraryLosses {
       case NO_FOLDER ->
           library.hasFolder()
               ? "Farkas confines writes with Landlock, which needs Linux 5.13; run farkas doctor"
-              : "suites for Unity and C++ have no folder; direct tests stand in with stubs";
+              : "suites for Unity have no folder; direct tests stand in with stubs";
       case SYSTEM_CALL, OUTSIDE_PATH, STANDARD_STREAM, MISSING_FUNCTION ->
           "direct tests stand in with stubs; a fixture can also build objects without this call";
       case MISUSE -> "";

@@ -133,6 +133,7 @@ final class LibraryTrial {
 
   private Result run(Draft suite, List<String> reporting, boolean instrumented, Result result) {
     SuiteText left = suite.text();
+    boolean hasBlamedFirst = false;
     for (int round = 0; round < MAX_ROUNDS && !left.tests().isEmpty(); round++) {
       List<String> names = List.copyOf(left.tests());
       SuiteText text = instrumented ? numbered(left, names) : left;
@@ -189,6 +190,10 @@ final class LibraryTrial {
           && !context.whole().cancelled()
           && names.stream()
               .noneMatch(it -> result.slots.containsKey(it) || result.failed.containsKey(it))) {
+        if (hasBlamedFirst) {
+          throw LibraryProgram.failure("its suite ends before its first test");
+        }
+        hasBlamedFirst = true;
         result.failed.put(names.getFirst(), "ends the program");
       }
       left =

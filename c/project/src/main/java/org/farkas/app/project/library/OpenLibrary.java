@@ -17,6 +17,7 @@ import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.criteria.Ledger;
+import org.farkas.emit.syntax.CharacterText;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.BuildToolchain;
@@ -95,8 +96,11 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   }
 
   /** Whether its suite can give a test real files. */
-  boolean hasFolder() {
-    return false;
+  abstract boolean hasFolder();
+
+  /** A program that runs in a scratch folder finds the samples by an absolute path. */
+  String projectFlag() {
+    return "-DFARKAS_PROJECT=" + CharacterText.string(context.root() + "/");
   }
 
   /** Whether its rows fail if they leave memory. */

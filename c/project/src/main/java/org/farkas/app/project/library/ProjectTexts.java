@@ -22,6 +22,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.job.existing.ExistingOptions;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.source.language.FileKind;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,6 +34,7 @@ final class ProjectTexts {
   private static final int MAX_FILES = 20_000;
   private static final int MAX_FILE_BYTES = 400_000;
   private static final int MAX_BYTES = 4_000_000;
+  private static final int MAX_PARSED_BYTES = 100_000;
 
   /** A test holds at most so many bytes in one literal. It reads a longer sample from its file. */
   private static final int MAX_SAMPLE_BYTES = 1200;
@@ -175,6 +177,29 @@ final class ProjectTexts {
 
   List<String> callers() {
     return read(unignored, CODE.asMatchPredicate());
+  }
+
+  /**
+   * Some C++ files of tests and examples, with real paths. Parsing takes time, so if there are
+   * many, the shortest count.
+   */
+  List<Path> cppCallers() {
+    List<Path> chosen = new ArrayList<>();
+    long left = MAX_PARSED_BYTES;
+    for (Path file :
+        unignored.stream()
+            .filter(it -> FileKind.SOURCE.has(it) && Language.of(it) == Language.CPP)
+            .map(it -> ProjectFiles.real(root.resolve(it)))
+            .filter(
+                it -> it.toFile().length() <= MAX_FILE_BYTES && it.toString().matches("[^\"\\n]*"))
+            .sorted(Comparator.comparingLong(it -> it.toFile().length()))
+            .toList()) {
+      if (left > 0) {
+        chosen.add(file);
+        left -= file.toFile().length();
+      }
+    }
+    return chosen;
   }
 
   /** Some projects keep the code of their tests in TOML files, and others parse such files. */

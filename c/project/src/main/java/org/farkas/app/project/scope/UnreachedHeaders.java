@@ -25,6 +25,7 @@ public final class UnreachedHeaders {
   private final Path root;
   private final Path out;
   private final Set<Path> modules;
+  private final Predicate<Path> chosen;
   private final List<Path> headers = new ArrayList<>();
 
   /**
@@ -32,8 +33,11 @@ public final class UnreachedHeaders {
    *
    * @param root absolute, like {@code out} and {@code folder}
    * @param modules the source files that the build compiles
+   * @param chosen whether a file is in scope
    */
-  public UnreachedHeaders(Path root, Path out, Path folder, Set<Path> modules) {
+  public UnreachedHeaders(
+      Path root, Path out, Path folder, Set<Path> modules, Predicate<Path> chosen) {
+    this.chosen = chosen;
     this.root = root;
     this.out = out;
     this.modules = modules;
@@ -43,7 +47,8 @@ public final class UnreachedHeaders {
   private void list(Path folder, boolean parentIsBuilt) {
     List<Path> entries =
         ProjectFiles.entries(folder).stream().filter(each -> !name(each).startsWith(".")).toList();
-    List<Path> sources = files(entries, FileKind.SOURCE::has);
+    List<Path> sources =
+        files(entries, FileKind.SOURCE::has).stream().filter(chosen.or(modules::contains)).toList();
     boolean built =
         sources.isEmpty() ? parentIsBuilt : sources.stream().anyMatch(modules::contains);
     if (built) {
@@ -73,9 +78,8 @@ public final class UnreachedHeaders {
    * The headers that are left.
    *
    * @param read the files that the modules were compiled from
-   * @param chosen whether the user's globs take a header
    */
-  public List<Path> besides(Set<Path> read, Predicate<Path> chosen) {
+  public List<Path> besides(Set<Path> read) {
     if (headers.stream().filter(chosen).allMatch(read::contains)) {
       return List.of();
     }

@@ -41,8 +41,13 @@ class UnreachedHeadersTest {
     Path namesake = file("include/util.h", BODY);
 
     assertThat(
-            new UnreachedHeaders(root, root.resolve("out"), root, Set.of(module))
-                .besides(Set.of(module, included), each -> !each.endsWith("excluded.h")))
+            new UnreachedHeaders(
+                    root,
+                    root.resolve("out"),
+                    root,
+                    Set.of(module),
+                    each -> !each.endsWith("excluded.h"))
+                .besides(Set.of(module, included)))
         .containsExactly(namesake);
   }
 
