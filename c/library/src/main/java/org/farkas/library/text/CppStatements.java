@@ -264,12 +264,15 @@ final class CppStatements extends Statements {
         && parameter.isConstant()
         && api.cpp().orElseThrow().calls().stream()
             .filter(it -> it.name().equals(call.name()) && it.parameters().size() > position)
-            .map(it -> it.parameters().get(position))
             .anyMatch(
-                it ->
-                    it.passing() == Passing.REFERENCE
-                        && !it.isConstant()
-                        && (it.spelling().equals(parameter.spelling()) || call.namesInstance()));
+                twin -> {
+                  Value it = twin.parameters().get(position);
+                  return it.passing() == Passing.REFERENCE
+                      && !it.isConstant()
+                      && (it.spelling().equals(parameter.spelling())
+                          || call.namesInstance()
+                          || twin.namesInstance());
+                });
   }
 
   /** Whether the class of an object, or one between, has another member of this name. */

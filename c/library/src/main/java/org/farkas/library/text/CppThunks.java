@@ -267,7 +267,12 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
     String value = expression(call);
     Value result = call.result();
     String type = CppSupport.declarable(result.spelling());
-    if (result.passing() == Passing.COPY || result.passing() == Passing.CONSTRUCTION) {
+    if (result.passing() == Passing.CONSTRUCTION && type.startsWith("std::initializer_list<")) {
+      return ("typedef farkas_listed<%1$s> farkas_made; farkas_out->pointer = farkas_scoped(::new"
+              + " (farkas_storage(sizeof(farkas_made), alignof(farkas_made)))"
+              + " farkas_made(%1$s%2$s));")
+          .formatted(type, value);
+    } else if (result.passing() == Passing.COPY || result.passing() == Passing.CONSTRUCTION) {
       return ("static_assert(std::is_destructible<%1$s>::value, \"\"); farkas_out->pointer ="
               + " farkas_scoped(::new (farkas_storage(sizeof(%1$s), alignof(%1$s))) %1$s%2$s);")
           .formatted(type, result.passing() == Passing.COPY ? "(" + value + ")" : value);

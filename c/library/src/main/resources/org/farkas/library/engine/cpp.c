@@ -23,10 +23,12 @@ static void *new_block(size_t size, size_t alignment, enum allocator allocator) 
   return start;
 }
 
+static int is_local(const void *address) {
+  return (size_t)(stack_top - (const byte *)address) < STACK_BYTES;
+}
+
 static void delete_block(void *start, enum allocator allocator) {
-  int is_static_or_local =
-      start && (in_program(start) || (size_t)(stack_top - (byte *)start) < STACK_BYTES);
-  if (in_heap(start) || is_static_or_local) {
+  if (in_heap(start) || (start && (in_program(start) || is_local(start)))) {
     release(start, allocator);
   } else {
     free(start);
@@ -79,6 +81,35 @@ EXPORTED int _Unwind_RaiseException(void *exception) {
     real = dlsym(RTLD_NEXT, "_Unwind_RaiseException");
   }
   return real(exception);
+}
+
+/* The standard library has no checks of its own, so those of read() and write() stand here. */
+struct input_stream {
+  void *table;
+  long last_count;
+};
+
+EXPORTED void *_ZNSi4readEPcl(struct input_stream *stream, char *to, long size) {
+  static void *(*real)(void *, char *, long);
+  if (!real) {
+    real = dlsym(RTLD_NEXT, "_ZNSi4readEPcl");
+  }
+  /* A read beyond a local variable could destroy the frames that the report needs. */
+  if (size > 0 && is_local(to)) {
+    check(to, size);
+  }
+  real(stream, to, size);
+  check(to, stream->last_count);
+  return stream;
+}
+
+EXPORTED void *_ZNSo5writeEPKcl(void *stream, const char *from, long size) {
+  static void *(*real)(void *, const char *, long);
+  if (!real) {
+    real = dlsym(RTLD_NEXT, "_ZNSo5writeEPKcl");
+  }
+  check(from, MAX(size, 0));
+  return real(stream, from, size);
 }
 
 EXPORTED void *farkas_storage(size_t size, size_t alignment) {

@@ -52,6 +52,21 @@ template <typename T> std::initializer_list<T> farkas_list(const T *start, long 
   return __builtin_bit_cast(std::initializer_list<T>, parts);
 }
 
+/* A list that keeps its elements, as a variable of a test does. */
+template <typename List> struct farkas_listed {
+  typedef typename List::value_type Element;
+  List list;
+  explicit farkas_listed(List given) {
+    Element *start = static_cast<Element *>(::operator new(given.size() * sizeof(Element)));
+    for (unsigned long i = 0; i < given.size(); i++) ::new (start + i) Element(given.begin()[i]);
+    list = farkas_list(start, given.size());
+  }
+  ~farkas_listed() {
+    for (const Element &each : list) each.~Element();
+    ::operator delete(const_cast<Element *>(list.begin()));
+  }
+};
+
 /* An ambiguous base gives no object. */
 template <typename Base, typename T>
 auto farkas_cast(T *object, int) -> typename std::enable_if<std::is_convertible<T *, Base *>::value, Base *>::type { return object; }

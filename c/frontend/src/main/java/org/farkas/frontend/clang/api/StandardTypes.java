@@ -24,11 +24,12 @@ import org.jspecify.annotations.NullMarked;
 /** The few calls with which tests make and read objects of the standard library, and callbacks. */
 @NullMarked
 record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterface.Type> classes) {
+  private static final int MAX_LISTED = 4;
   private static final String SEQUENCE = "std::(vector|deque|list)";
   private static final String SET = "std::(unordered_)?(multi)?set";
   private static final String STREAM = "std::(i|o|io|istring|ostring|string)stream";
   private static final String OTHER =
-      "std::(array|pair|tuple|complex|optional|expected|span|variant|function|chrono::(duration|time_point))";
+      "std::(initializer_list|array|pair|tuple|complex|optional|expected|span|variant|function|chrono::(duration|time_point))";
   private static final String ORDERING = "std::(strong|weak|partial)_ordering";
   private static final String ORDERING_TEXT =
       "std::string($0 < 0 ? \"less\" : $0 > 0 ? \"greater\" : $0 == 0 ? \"equal\" : \"unordered\")";
@@ -69,6 +70,8 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
       addOwner(name, CppTypes.argument(type, 0));
     } else if (CppTypes.text(type).isPresent()) {
       construct(name, Plain.PARENTHESES, values.literal("text", type).stream().toList());
+    } else if (template.equals("std::initializer_list")) {
+      addLists(name, CppTypes.argument(type, 0));
     } else if (template.equals("std::span")) {
       addSpan(name, type);
     } else if (template.equals("std::expected")) {
@@ -204,13 +207,19 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
         .ifPresent(
             item -> {
               method(name, adds, Value.NOTHING, item);
-              for (int count = 1;
-                  count <= 4 && item.size() == 1 && item.getFirst().passing() != Passing.MOVE;
-                  count++) {
-                arguments(Collections.nCopies(count, CppTypes.argument(type, 0)))
-                    .ifPresent(it -> construct(name, Plain.BRACES, it));
+              if (item.size() == 1) {
+                addLists(name, CppTypes.argument(type, 0));
               }
             });
+  }
+
+  /** Constructors with some elements in braces. */
+  private void addLists(String name, CXType element) {
+    for (int count = 1; count <= MAX_LISTED; count++) {
+      arguments(Collections.nCopies(count, element))
+          .filter(it -> it.getFirst().passing() != Passing.MOVE)
+          .ifPresent(it -> construct(name, Plain.BRACES, it));
+    }
   }
 
   /** A view reads the elements by their indexes. The order of a hash table is not defined. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.farkas.app.project.scope.FileRoles;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
@@ -53,9 +54,9 @@ final class CMakeTargets {
             .filter(file -> String.valueOf(file.getFileName()).startsWith("index-"))
             .map(RecordJson::tree)
             .reduce(MissingNode.getInstance(), (_, later) -> later);
-    JsonNode configurations =
-        RecordJson.tree(reply.resolve(index.at("/reply/codemodel-v2/jsonFile").asText()))
-            .path("configurations");
+    JsonNode model =
+        RecordJson.tree(reply.resolve(index.at("/reply/codemodel-v2/jsonFile").asText()));
+    JsonNode configurations = model.path("configurations");
     List<String> cache =
         ProjectFiles.text(build.resolve("CMakeCache.txt"), StandardCharsets.UTF_8)
             .lines()
@@ -73,20 +74,25 @@ final class CMakeTargets {
         .valueStream()
         .filter(it -> !it.equals(chosen))
         .forEach(it -> otherConfigurations.add(it.path("name").asText()));
+    Path home = Path.of(model.at("/paths/source").asText());
+    FileRoles roles = new FileRoles(home);
+    List<JsonNode> own = new ArrayList<>();
     for (JsonNode each : chosen.path("targets")) {
       JsonNode target = RecordJson.tree(reply.resolve(each.path("jsonFile").asText()));
       byId.put(target.path("id").asText(), target);
+      Path list = home.resolve(target.at("/paths/source").asText()).resolve("CMakeLists.txt");
+      if (!isFetched(target) && roles.of(list.normalize(), List.of()).isEmpty()) {
+        own.add(target);
+      }
     }
     this.deliversOnlyFiles =
         chosen.at("/directories/0/hasInstallRule").asBoolean()
-            && byId.values().stream()
-                .noneMatch(it -> (it.has("install") && !isFetched(it)) || isOwnLibrary(it));
+            && own.stream().noneMatch(it -> it.has("install") || isCompiledLibrary(it));
     byId.values().forEach(it -> byName.put(it.path("name").asText(), classified(it)));
   }
 
-  private boolean isOwnLibrary(JsonNode target) {
+  private static boolean isCompiledLibrary(JsonNode target) {
     return !target.path("type").asText().equals("EXECUTABLE")
-        && !isFetched(target)
         && target
             .path("sources")
             .valueStream()

@@ -92,7 +92,8 @@ public record LibraryContext(
   List<ModuleSource> candidates(Language language) {
     return LibraryGroups.candidates(
         sources.files.get().stream().filter(it -> Language.of(it.file()) == language).toList(),
-        sources.targets);
+        sources.targets,
+        this::isMeasured);
   }
 
   /** The C files of the programs that the project delivers beside some libraries. */

@@ -9,6 +9,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.replay.run.SymbolTable;
@@ -19,9 +21,14 @@ import org.jspecify.annotations.NullMarked;
 final class LibraryGroups {
   private LibraryGroups() {}
 
-  /** The files of the project's libraries; if it has none, all. */
+  /**
+   * The files of the project's libraries; if it has none, all. A library of headers does without
+   * the copied ones, which serve its tests and programs.
+   */
   static List<ModuleSource> candidates(
-      List<ModuleSource> sources, Function<ModuleSource, BuildTarget> targets) {
+      List<ModuleSource> sources,
+      Function<ModuleSource, BuildTarget> targets,
+      Predicate<ModuleSource> isMeasured) {
     List<ModuleSource> ofLibraries =
         sources.stream()
             .filter(
@@ -35,7 +42,13 @@ final class LibraryGroups {
                       case PROGRAM, EXAMPLE, TEST -> false;
                     })
             .toList();
-    return ofLibraries.isEmpty() ? sources : ofLibraries;
+    if (ofLibraries.isEmpty()) {
+      return sources;
+    }
+    boolean hasOnlyHeaders =
+        ofLibraries.stream().noneMatch(isMeasured)
+            && sources.stream().anyMatch(it -> HeaderHosts.isHost(it.file()));
+    return hasOnlyHeaders ? sources.stream().filter(isMeasured).toList() : ofLibraries;
   }
 
   /** By name. A file is left out of a group that already defines one of its symbols. */
