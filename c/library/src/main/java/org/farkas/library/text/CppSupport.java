@@ -54,7 +54,13 @@ public final class CppSupport {
   /** The fakes, helpers and files that some words name. */
   static String forSuite(CppInterface cpp, Set<String> words, String project) {
     String files = FolderText.of(words, project);
-    return forCalls(cpp, words) + (files.isEmpty() ? "" : "#include <cerrno>\n\n" + files);
+    // The C files of a library may pass such faults.
+    String tolerated =
+        SupportText.part("tolerated", words.contains("farkas_tolerates"))
+            .replace("extern void", "extern \"C\" void");
+    return forCalls(cpp, words)
+        + tolerated
+        + (files.isEmpty() ? "" : "#include <cerrno>\n\n" + files);
   }
 
   /** The fakes and helpers that some words name. */

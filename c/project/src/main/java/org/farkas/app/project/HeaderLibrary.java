@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.existing.HeaderHosts;
+import org.farkas.app.project.scope.FileRoles;
 import org.farkas.app.project.scope.TestFiles;
 import org.farkas.app.project.scope.UnreachedHeaders;
 import org.farkas.app.project.sources.ModuleSource;
@@ -96,6 +98,33 @@ final class HeaderLibrary {
         .besides(read);
   }
 
+  /**
+   * The sources of a project without a build that only use its library of C++ headers. Each is a
+   * program in a folder of its own. All paths are absolute.
+   */
+  static List<Path> programsBeside(Path home, List<Path> sources, List<Path> headers) {
+    Predicate<Path> isApart =
+        source -> {
+          Path folder = home.resolve(home.relativize(source).getName(0));
+          List<Path> others = headers.stream().filter(it -> !it.startsWith(folder)).toList();
+          return !folder.equals(source)
+              && !folder.endsWith("src")
+              && bytes(others) > bytes(sources)
+              && FileRoles.isEntry(source)
+              && others.stream().anyMatch(it -> HeaderText.of(it).needsCpp());
+        };
+    return sources.stream().filter(isApart).toList();
+  }
+
+  /** A file without code may only instantiate templates, in builds that ask for that. */
+  static boolean hasCode(Path root, ModuleSource source) {
+    return HeaderText.of(root.resolve(source.file())).hasFunctionBody();
+  }
+
+  static long bytes(List<Path> files) {
+    return files.stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+
   /** Writes the host of a header for which {@link #isCppHeader} holds. */
   static List<ModuleSource> host(ProjectSources sources, Path header, OutputFolder out) {
     HeaderHosts hosts = new HeaderHosts(sources.root(), header::equals);
@@ -113,7 +142,7 @@ final class HeaderLibrary {
     HeaderHosts hosts = new HeaderHosts(root, Set.copyOf(headers)::contains);
     Map<Path, ModuleSource> built = new HashMap<>();
     Set<Path> included = new HashSet<>();
-    for (ModuleSource each : sources.files()) {
+    for (ModuleSource each : sources.files().stream().filter(it -> hasCode(root, it)).toList()) {
       Set<Path> own = graph.includedBy(List.of(each.file()));
       built.put(root.resolve(each.file()), each);
       hosts.add(Map.of(each.file(), own));

@@ -116,6 +116,13 @@ final class ProjectInventory {
     if (selection.isSourceFile()) {
       scope.keep(compiled.keySet());
     }
+    if (build.origin() == Origin.NO_BUILD && !measures) {
+      scope.markAsExamples(
+          HeaderLibrary.programsBeside(
+              home,
+              tree.files(FileKind.SOURCE).stream().filter(scope::isOwn).toList(),
+              headersWithCode(scope::isOwn)));
+    }
     keepSomething(measures);
     this.sources = ProjectSources.of(given, files(measures), scope.filter(home), user::note);
     Path root = sources.root();
@@ -136,14 +143,18 @@ final class ProjectInventory {
       return List.of();
     }
     Path root = sources.root();
-    List<Path> files = chosen.stream().map(ModuleSource::file).toList();
+    List<Path> files =
+        chosen.stream()
+            .filter(it -> HeaderLibrary.hasCode(root, it))
+            .map(ModuleSource::file)
+            .toList();
     List<Path> headers =
         HeaderLibrary.headers(sources, files, filter, new OutputFolder(results, "", true));
     List<Path> ofCpp =
         headers.stream().filter(it -> HeaderText.of(root.resolve(it)).needsCpp()).toList();
     boolean outweighs =
-        bytes(ofCpp.stream().map(root::resolve).toList())
-            > bytes(files.stream().map(root::resolve).toList());
+        HeaderLibrary.bytes(ofCpp.stream().map(root::resolve).toList())
+            > HeaderLibrary.bytes(files.stream().map(root::resolve).toList());
     return chosen.isEmpty() ? headers : outweighs ? ofCpp : List.of();
   }
 
@@ -152,7 +163,9 @@ final class ProjectInventory {
     if (Files.isDirectory(given)) {
       List<Path> own = tree.files(FileKind.SOURCE).stream().filter(scope::isOwn).toList();
       return inspector.ofFolder(
-          given, own, () -> bytes(own) <= bytes(headersWithCode(scope::isOwn)));
+          given,
+          own,
+          () -> HeaderLibrary.bytes(own) <= HeaderLibrary.bytes(headersWithCode(scope::isOwn)));
     }
     if (selection.build().namesBuild()) {
       throw DiagnosticException.user(
@@ -180,7 +193,7 @@ final class ProjectInventory {
     } else if (build.isComplete()
         && build.origin() != Origin.DATABASE
         && compiled.keySet().stream().noneMatch(scope::isOwn)
-        && bytes(own) > bytes(headers)) {
+        && HeaderLibrary.bytes(own) > HeaderLibrary.bytes(headers)) {
       build =
           build.failing(
               "'%s' compiles none of the project's own sources".formatted(build.taken()),
@@ -193,10 +206,6 @@ final class ProjectInventory {
     return tree.files(FileKind.HEADER).stream()
         .filter(file -> wanted.test(file) && HeaderText.of(file).hasFunctionBody())
         .toList();
-  }
-
-  private static long bytes(List<Path> files) {
-    return files.stream().mapToLong(file -> file.toFile().length()).sum();
   }
 
   /** One compilation of each file, with guessed ones for those that the build does not name. */

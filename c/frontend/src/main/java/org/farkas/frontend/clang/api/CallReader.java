@@ -7,6 +7,8 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXRefQualifier_RValue;
+import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
@@ -62,6 +64,10 @@ record CallReader(TranslationUnit unit, ValueReader values) {
         .filter(it -> it.kind() == CXCursor_ParmDecl);
   }
 
+  private static boolean isPack(AstNode parameter) {
+    return CppNames.of(parameter.type()).endsWith("...");
+  }
+
   /** The parameters that have no default. */
   List<AstNode> required(CXCursor function) {
     return written(function)
@@ -86,14 +92,18 @@ record CallReader(TranslationUnit unit, ValueReader values) {
     Set<String> names = new HashSet<>();
     for (CXType each : types) {
       String name = CppNames.parameterName(function, all.size());
-      Optional<Value> value = values.parameter(names.add(name) ? name : name + all.size(), each);
+      String free = names.add(name) ? name : name + all.size();
+      Optional<Value> value =
+          isKept(each, function, place)
+              ? values.variable(free, each)
+              : values.parameter(free, each);
       if (value.isEmpty() || all.size() == MAX_PARAMETERS) {
         break;
       }
       all.add(value.get());
     }
     int least =
-        written(function).findAny().isEmpty()
+        written(function).findAny().isEmpty() || written(function).anyMatch(CallReader::isPack)
             ? types.size()
             : Math.min(required(function).size(), types.size());
     return IntStream.of(least, all.size())
@@ -102,6 +112,20 @@ record CallReader(TranslationUnit unit, ValueReader values) {
         .boxed()
         .flatMap(count -> call(function, place, all.subList(0, count)).stream())
         .toList();
+  }
+
+  /** Whether a constructor's object refers to an argument, which then must outlive the call. */
+  private boolean isKept(CXType parameter, CXCursor function, Place place) {
+    String referred = CppNames.unqualified(CppTypes.referred(parameter));
+    return function.kind() == CXCursor_Constructor
+        && parameter.kind() == CXType_LValueReference
+        && place.owner().stream()
+            .flatMap(it -> unit.fields(it).stream())
+            .map(CppTypes::of)
+            .anyMatch(
+                it ->
+                    (CppTypes.isReference(it) || it.kind() == CXType_Pointer)
+                        && CppNames.unqualified(CppTypes.target(it)).equals(referred));
   }
 
   private Optional<Call> call(CXCursor function, Place place, List<Value> arguments) {

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.api;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
@@ -189,6 +190,9 @@ final class InterfaceReader {
       String qualified = CppNames.qualified(clang_getTypeDeclaration(type));
       calls.add(Call.helper(qualified, Plain.BRACES, made));
       helpers.addAggregate(type, qualified);
+    } else if (constructs && lacksDefault(type, all)) {
+      calls.add(
+          Call.helper(CppNames.qualified(clang_getTypeDeclaration(type)), Plain.PARENTHESES, made));
     }
     if (members.bases(type).stream().anyMatch(InterfaceReader::isException)) {
       calls.add(
@@ -199,6 +203,18 @@ final class InterfaceReader {
               values.object(Call.RECEIVER, type, Passing.REFERENCE, true)));
     }
     unit.fields(type).stream().filter(values::isOpen).forEach(it -> helpers.addField(type, it));
+  }
+
+  /** The probe for the members of an instance does not inherit its default constructor. */
+  private boolean lacksDefault(CXType type, List<CXCursor> functions) {
+    Predicate<CXCursor> isDefault =
+        it ->
+            it.kind() == CXCursor_Constructor
+                && CallReader.isUsable(it)
+                && CppTypes.parameters(it).isEmpty();
+    return !functions.isEmpty()
+        && functions.stream().noneMatch(isDefault)
+        && members.written(type).stream().map(AstNode::cursor).anyMatch(isDefault);
   }
 
   private static boolean isException(CXType type) {

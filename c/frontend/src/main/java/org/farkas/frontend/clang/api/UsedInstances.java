@@ -168,16 +168,27 @@ final class UsedInstances {
     }
     List<String> parameters = new ArrayList<>();
     for (CXType each : CppTypes.parameters(callee)) {
-      String lambda = lambdas.get(CppNames.unqualified(CppTypes.referred(each)));
-      if (lambda == null && !isShared(each, isOwn)) {
+      Optional<String> type = passed(each, isOwn);
+      if (type.isEmpty()) {
         return;
       }
-      parameters.add(lambda != null ? lambda : CppNames.of(each));
+      parameters.add(type.get());
     }
+    // A string literal becomes a pointer, so its type must be deduced again.
+    String arguments = TemplateArguments.of(callee).replaceFirst(".*\\[.*", "");
     new AstNode(unit, callee, null, 0)
         .template()
-        .ifPresent(
-            it -> count(functions, placeOf(it), new Use(TemplateArguments.of(callee), parameters)));
+        .ifPresent(it -> count(functions, placeOf(it), new Use(arguments, parameters)));
+  }
+
+  /** The type that a test passes for a parameter; empty if it has none. */
+  private Optional<String> passed(CXType parameter, Predicate<CXCursor> isOwn) {
+    CXType type = CppTypes.referred(parameter);
+    if (CppNames.of(type).matches("const char ?\\[\\d+]")) {
+      return Optional.of("const char *");
+    }
+    return Optional.ofNullable(lambdas.get(CppNames.unqualified(type)))
+        .or(() -> Optional.of(CppNames.of(parameter)).filter(_ -> isShared(parameter, isOwn)));
   }
 
   /** It is the same in all readings, and for the members of all instances of a class. */

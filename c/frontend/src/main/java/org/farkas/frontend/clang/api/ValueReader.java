@@ -231,6 +231,14 @@ final class ValueReader {
     return Optional.of(object(name, type, moves ? Passing.MOVE : Passing.COPY, !moves));
   }
 
+  /** The same for a reference, but a string or container lies in a variable. */
+  Optional<Value> variable(String name, CXType reference) {
+    CXType type = CppTypes.referred(clang_getCanonicalType(reference));
+    return CTypeReader.constant(type) && literal(name, type).isPresent()
+        ? Optional.of(object(name, type, Passing.COPY, true))
+        : parameter(name, reference);
+  }
+
   /** A string or a list of numbers, which a test writes in the call. */
   Optional<Value> literal(String name, CXType type) {
     if (CppTypes.text(type).isPresent()) {

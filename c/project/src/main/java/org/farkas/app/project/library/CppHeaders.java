@@ -11,12 +11,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.scope.ProjectUsage;
+import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.frontend.clang.api.ParsedHeaders;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.text.CppSupport;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -48,6 +50,10 @@ record CppHeaders(List<Path> headers, List<Path> included) {
             .filter(it -> it.startsWith(context.root()) && context.sources().measured().test(it))
             .toList();
     List<Path> headers = new ArrayList<>(choose(included, flags, texts, context));
+    List<Path> ofC = ofCLibraries(headers, files, context);
+    if (ofC.size() < headers.size()) {
+      headers.removeAll(ofC);
+    }
     headers.addAll(generated(files, texts, context));
     if (headers.isEmpty()
         && files.size() == 1
@@ -66,6 +72,19 @@ record CppHeaders(List<Path> headers, List<Path> included) {
         .filter(it -> !headers.contains(it))
         .forEach(headers::add);
     return new CppHeaders(headers, included);
+  }
+
+  /** Those that belong to another library of the project, which is in C and has its own suite. */
+  private static List<Path> ofCLibraries(
+      List<Path> headers, List<LibraryFile> files, LibraryContext context) {
+    BuildTarget own = context.sources().targets().apply(files.getFirst().source());
+    return files.stream()
+        .filter(it -> it.language() == Language.C)
+        .filter(it -> !context.sources().targets().apply(it.source()).equals(own))
+        .flatMap(it -> it.headers().stream())
+        .distinct()
+        .filter(headers::contains)
+        .toList();
   }
 
   /** The headers that compile, with their calls. */

@@ -37,6 +37,7 @@ import org.farkas.library.api.CppCallOrders;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.Externals;
+import org.farkas.library.engine.InstalledLibraries;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
@@ -72,6 +73,9 @@ final class CppLibrary extends OpenLibrary {
   private final Optional<MeasuredSource> measuredHeaders;
   private final long frameworkMillis;
   private final boolean opensFiles;
+
+  /** The flags for the shared libraries of this machine that it calls. */
+  private final List<String> installed = new ArrayList<>();
 
   /** A framework, and how long its header takes to compile. */
   private record Framework(Optional<TestFramework> kind, long millis) {}
@@ -141,8 +145,10 @@ final class CppLibrary extends OpenLibrary {
           Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
               .toList();
       Set<String> externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
-      Set<String> undefined =
-          LibraryProgram.undefined(externals, toolchain, true, linkFlags(), context.newFolder());
+      Set<String> undefined = undefined(externals);
+      if (!undefined.isEmpty() && installed.addAll(InstalledLibraries.flagsFor(undefined))) {
+        undefined = undefined(undefined);
+      }
       this.opensFiles = externals.stream().anyMatch(Externals::opensFiles);
       Map<String, String> replacements = Externals.ofCpp(externals, undefined);
       this.program =
@@ -295,7 +301,13 @@ final class CppLibrary extends OpenLibrary {
   }
 
   private List<String> linkFlags() {
-    return suiteFlags(own.getFirst()).stream().filter("-fopenmp"::equals).toList();
+    return Stream.concat(
+            suiteFlags(own.getFirst()).stream().filter("-fopenmp"::equals), installed.stream())
+        .toList();
+  }
+
+  private Set<String> undefined(Set<String> symbols) throws IOException {
+    return LibraryProgram.undefined(symbols, toolchain, true, linkFlags(), context.newFolder());
   }
 
   /**
@@ -459,7 +471,9 @@ final class CppLibrary extends OpenLibrary {
                 forTests(suiteFlags(own.getFirst())),
                 List.of(program + ".cpp"),
                 sources().stream().map(SuiteBuild.Part::source).toList(),
-                List.of(Confinement.OBJECT, "-o", program))
+                List.of(Confinement.OBJECT),
+                installed,
+                List.of("-o", program))
             .flatMap(List::stream)
             .map(Shell::word)
             .collect(Collectors.joining(" "));

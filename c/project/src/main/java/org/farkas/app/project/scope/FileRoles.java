@@ -150,7 +150,7 @@ public final class FileRoles {
   }
 
   /** A module with a header may hold its own test, which a macro switches on. */
-  private static boolean isEntry(Path file) {
+  public static boolean isEntry(Path file) {
     return !Files.exists(Path.of(file.toString().replaceFirst("[^.]*$", "h")))
         && ENTRY.matcher(HeaderText.of(file).text()).find();
   }

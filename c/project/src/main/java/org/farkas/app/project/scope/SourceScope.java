@@ -71,6 +71,12 @@ public final class SourceScope {
     known.clear();
   }
 
+  /** Takes note of programs that only use the project's library. */
+  public void markAsExamples(Collection<Path> programs) {
+    programs.forEach(it -> targets.put(it, List.of(new BuildTarget("", BuildTarget.Kind.EXAMPLE))));
+    known.clear();
+  }
+
   /** Keeps files in scope whatever their role is. */
   public void keep(Collection<Path> files) {
     kept.addAll(files);
