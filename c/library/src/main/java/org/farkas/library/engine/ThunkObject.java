@@ -106,7 +106,7 @@ public record ThunkObject(
 
   /**
    * Many calls may need one faulty instance, and clang reports it only for the first. So later
-   * rounds also take out the calls of the same name and class, and then all on that class.
+   * rounds also take out the calls of the same name and class, and then all methods of it.
    */
   private static Set<CppInterface.Call> suspects(
       Set<CppInterface.Call> blamed, CppInterface all, int round) {
@@ -114,7 +114,7 @@ public record ThunkObject(
         it ->
             round < SAME_NAME_ROUND
                 ? it
-                : round >= SAME_CLASS_ROUND && !owner(it).isEmpty()
+                : round >= SAME_CLASS_ROUND && it.isMethod()
                     ? owner(it)
                     : List.of(it.name(), owner(it));
     Set<Object> kinds = blamed.stream().map(kin).collect(Collectors.toSet());

@@ -22,9 +22,12 @@ public final class DependentMembers {
 
   /** The name of the member that a node refers to; empty for any other node. */
   public static Optional<String> name(AstNode node) {
-    if (node.kind() != CXCursor_MemberRefExpr) {
-      return Optional.empty();
-    } else if (!node.spelling().isEmpty()) {
+    return node.kind() == CXCursor_MemberRefExpr ? lastName(node) : Optional.empty();
+  }
+
+  /** The same for any expression that ends with a name, such as {@code Kind::first}. */
+  public static Optional<String> lastName(AstNode node) {
+    if (!node.spelling().isEmpty()) {
       return Optional.of(node.spelling());
     }
     CXTranslationUnit unit = node.unit().handle();

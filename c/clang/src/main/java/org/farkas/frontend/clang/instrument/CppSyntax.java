@@ -62,8 +62,8 @@ public final class CppSyntax {
   /** Whether the labels of a switch have the same values in all instances of its template. */
   static boolean concreteSwitch(AstNode statement) {
     AstNode operand = statement.child(statement.children().size() - 2);
-    return (Expressions.integer(operand) || SwitchLabels.first(statement).isPresent())
-        && SwitchLabels.of(statement).allMatch(it -> SwitchLabels.value(it).isPresent());
+    return (Expressions.integer(operand) || CaseLabels.first(statement).isPresent())
+        && CaseLabels.of(statement).allMatch(it -> CaseLabels.value(it).isPresent());
   }
 
   /** The children that may be evaluated at run time, if these are not all of them. */

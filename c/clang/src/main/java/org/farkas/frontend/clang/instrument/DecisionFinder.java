@@ -310,10 +310,11 @@ public final class DecisionFinder {
   }
 
   private Site switchSite(AstNode statement, AstNode operand) {
-    if (cpp && !Expressions.integer(operand)) {
-      AstNode label = SwitchLabels.first(statement).orElseThrow();
-      return Instrumenter.dependentSwitch(
-          switches.size(), operand, preprocessed.substring(label.start(), label.end()));
+    Optional<AstNode> label =
+        CaseLabels.first(statement).filter(_ -> cpp && !Expressions.integer(operand));
+    if (label.filter(CaseLabels::isScoped).isPresent()) {
+      String text = preprocessed.substring(label.get().start(), label.get().end());
+      return Instrumenter.dependentSwitch(switches.size(), operand, text);
     }
     return cpp && operand.canonicalTypeKind() == CXType_Enum
         ? Instrumenter.scopedSwitch(switches.size(), operand)

@@ -189,21 +189,20 @@ public final class Instrumenter {
 
   /** Marks a switch on an {@code enum class}, which is not promoted. */
   static Site scopedSwitch(int id, AstNode operand) {
-    return switchOn(id, operand, "(", ")");
+    return switchOn(id, operand, "auto");
   }
 
-  /** Marks a switch in a template. The label gives an object, such as an atomic one, its type. */
+  /** The same in a template. The operand may be an object that converts to the label's type. */
   static Site dependentSwitch(int id, AstNode operand, String label) {
-    return switchOn(id, operand, "true ? (", ") : (" + label.replace('\n', ' ') + ")");
+    return switchOn(id, operand, "decltype(" + label.replace('\n', ' ') + ")");
   }
 
-  private static Site switchOn(int id, AstNode operand, String before, String after) {
+  private static Site switchOn(int id, AstNode operand, String type) {
     return new Site.Text(
         operand.start(),
         operand.end(),
-        "({ auto __farkas_s%d = %s".formatted(id, before),
-        "%2$s; __farkas_switch(%1$d, (long long)__farkas_s%1$d); __farkas_s%1$d; })"
-            .formatted(id, after));
+        "({ %s __farkas_s%d = (".formatted(type, id),
+        "); __farkas_switch(%1$d, (long long)__farkas_s%1$d); __farkas_s%1$d; })".formatted(id));
   }
 
   /**

@@ -111,7 +111,7 @@ final class SwitchReader {
   }
 
   private static long value(AstNode node, SourceSpan where) {
-    return SwitchLabels.value(node)
+    return CaseLabels.value(node)
         .orElseThrow(() -> unsupported(where, "a case label that is not an integer constant"));
   }
 

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.api;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,6 +55,13 @@ public sealed interface CallForm {
   /** Copies the elements of the range that a call returns. */
   record Collected(CallForm call) implements CallForm {}
 
+  /**
+   * The operand at a position is a vector, which gives the call its {@code argc} and {@code argv}.
+   *
+   * @param type that of {@code argv}
+   */
+  record WithWords(CallForm call, int position, String type) implements CallForm {}
+
   /** An expression in which {@code $n} stands for an operand. */
   record Template(String code) implements CallForm {}
 
@@ -94,6 +102,13 @@ public sealed interface CallForm {
                       Matcher.quoteReplacement(
                           all.get(Integer.parseInt(it.group(1))).beforeBracket()));
       case Collected(CallForm call) -> "farkas_elements(" + call.text(all) + ")";
+      case WithWords(CallForm call, int position, String type) -> {
+        List<Operand> spread = new ArrayList<>(all);
+        Operand words = all.get(position);
+        spread.set(position, new Operand("int(%s() - 1)".formatted(words.member("size"))));
+        spread.add(position + 1, new Operand("(%s)%s()".formatted(type, words.member("data"))));
+        yield call.text(spread);
+      }
       case Lambda(String code) -> "(" + code + ")";
       case Plain.PARENTHESES -> all.isEmpty() ? "" : "(" + listed(all, 0) + ")";
       case Plain.BRACES -> "{" + listed(all, 0) + "}";
@@ -117,6 +132,7 @@ public sealed interface CallForm {
     return switch (this) {
       case Function _, Method _, Assignment _, Template _, Collected _ -> true;
       case Plain.INVOCATION, Plain.DELETION -> true;
+      case WithWords it -> it.call.standsAlone();
       case Operator(String sign) ->
           sign.endsWith("=") && !List.of("==", "!=", "<=", ">=").contains(sign);
       case Field _, Allocation _, Range _, Lambda _, Plain _ -> false;

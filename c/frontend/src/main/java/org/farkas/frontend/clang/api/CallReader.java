@@ -111,6 +111,7 @@ record CallReader(TranslationUnit unit, ValueReader values) {
         .filter(count -> count >= least && count <= all.size())
         .boxed()
         .flatMap(count -> call(function, place, all.subList(0, count)).stream())
+        .map(it -> CommandLines.joined(it, values))
         .toList();
   }
 

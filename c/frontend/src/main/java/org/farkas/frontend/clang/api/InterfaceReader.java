@@ -103,6 +103,9 @@ final class InterfaceReader {
         }
       }
     } while (declarations.inventInstance());
+    if (values.hasCommandLines) {
+      standard.addCommandLines();
+    }
     List<CXType> own =
         values.met.stream()
             .filter(it -> it.kind() == CXType_Record && !Cursors.inSystemHeader(it))

@@ -146,6 +146,13 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
     return Optional.of(all).filter(_ -> all.size() == types.size());
   }
 
+  void addCommandLines() {
+    define(CommandLines.TYPE, "", List.of());
+    calls.addAll(
+        CommandLines.constructors(
+            values.object("", CommandLines.TYPE, Passing.CONSTRUCTION, false)));
+  }
+
   private void addStreams() {
     if (classes.containsKey("std::stringstream")) {
       return;

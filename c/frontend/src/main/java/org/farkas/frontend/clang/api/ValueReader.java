@@ -46,6 +46,7 @@ final class ValueReader {
 
   final SequencedMap<String, Long> constants = new LinkedHashMap<>();
 
+  boolean hasCommandLines;
   private final TranslationUnit unit;
   private final CTypeReader plain;
   private final Predicate<CXType> isMoveOnly;
@@ -100,6 +101,12 @@ final class ValueReader {
       }
     }
     return object(name, spelled(type), passing, constant);
+  }
+
+  /** The parameter that stands for {@code argc} and {@code argv}. */
+  Value commandLine() {
+    hasCommandLines = true;
+    return object("arguments", CommandLines.TYPE, Passing.COPY, true);
   }
 
   /** Notes a class of the project that tests can name. */

@@ -64,6 +64,14 @@ final class CppLibrary extends OpenLibrary {
   /** For a framework that this run has not compiled. */
   private static final long FRAMEWORK_MILLIS = 3_500;
 
+  /** Each finding runs in a child. Only the objects of a test lie in the checked heap. */
+  private static final String CHECKED_CHILDREN =
+      """
+      #include <pthread.h>
+      extern "C" void __farkas_test(int);
+      int farkas_checks_children = pthread_atfork(0, 0, [] { __farkas_test(1); });
+      """;
+
   private final CppHeaders exposed;
   private final UsageExamples examples;
   private final ThunkObject thunks;
@@ -484,7 +492,9 @@ final class CppLibrary extends OpenLibrary {
   Path buildChecked(String calls) throws IOException {
     Path file =
         Files.writeString(
-            context.newFolder().resolve("calls.cpp"), calls, StandardCharsets.ISO_8859_1);
+            context.newFolder().resolve("calls.cpp"),
+            calls + CHECKED_CHILDREN,
+            StandardCharsets.ISO_8859_1);
     List<String> flags = new ArrayList<>(flagsOfCalls());
     flags.addAll(List.of("-iquote", context.tests().toString(), projectFlag()));
     return program.link(

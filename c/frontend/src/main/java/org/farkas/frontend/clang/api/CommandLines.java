@@ -1,0 +1,63 @@
+package org.farkas.frontend.clang.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.farkas.frontend.clang.api.CppInterface.Call;
+import org.farkas.frontend.clang.api.CppInterface.Passing;
+import org.farkas.frontend.clang.api.CppInterface.Value;
+import org.jspecify.annotations.NullMarked;
+
+/** The parameters {@code argc} and {@code argv}, which a test fills from one vector of words. */
+@NullMarked
+final class CommandLines {
+  static final String TYPE = "std::vector<const char *>";
+
+  private static final int MAX_WORDS = 5;
+
+  private CommandLines() {}
+
+  /** The call with one parameter for the two, if it has them. */
+  static Call joined(Call call, ValueReader values) {
+    List<Value> all = call.parameters();
+    for (int i = 0; i + 1 < all.size(); i++) {
+      String words = all.get(i + 1).spelling();
+      if (all.get(i).spelling().equals("int")
+          && all.get(i).passing() == Passing.PLAIN
+          && words.matches("(const )?char \\*(const )?\\*")) {
+        List<Value> parameters = new ArrayList<>(all);
+        parameters.subList(i, i + 2).clear();
+        parameters.add(i, values.commandLine());
+        return new Call(
+            call.name(),
+            call.kind(),
+            new CallForm.WithWords(call.form(), i, words),
+            parameters,
+            call.result(),
+            call.overloaded(),
+            call.hasMutableTwin());
+      }
+    }
+    return call;
+  }
+
+  /** The calls that make such a vector. It starts with the program's name, and ends with null. */
+  static List<Call> constructors(Value made) {
+    Value word = new Value("", ValueReader.text("").type(), Passing.PLAIN, "const char *");
+    return IntStream.rangeClosed(0, MAX_WORDS)
+        .mapToObj(
+            count ->
+                Call.setUp(
+                    "std::vector",
+                    new CallForm.Template(
+                        IntStream.range(0, count)
+                            .mapToObj(i -> "$" + i + ", ")
+                            .collect(Collectors.joining("", "{\"program\", ", "nullptr}"))),
+                    made,
+                    IntStream.range(0, count)
+                        .mapToObj(i -> word.named("word" + (i + 1)))
+                        .toArray(Value[]::new)))
+        .toList();
+  }
+}
