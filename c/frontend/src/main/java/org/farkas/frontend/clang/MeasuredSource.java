@@ -55,6 +55,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param text preprocessed, with one byte a char
  * @param flags with which clang compiles that text
+ * @param overlay the flags with which clang reads the original C++ files as the build's compiler
+ *     does
  * @param calls the marks that record calls, if they are wanted
  * @param mutants empty unless they are wanted; of a large file, a sample
  */
@@ -65,6 +67,7 @@ public record MeasuredSource(
     List<Site> sites,
     Language language,
     List<String> flags,
+    List<String> overlay,
     Optional<CallMarks> calls,
     List<Change> mutants) {
 
@@ -156,7 +159,8 @@ public record MeasuredSource(
   public record Sharing(FileReading.Request request, Consumer<FileReading> receiver) {}
 
   public MeasuredSource withoutCalls() {
-    return new MeasuredSource(model, text, sites, language, flags, Optional.empty(), mutants);
+    return new MeasuredSource(
+        model, text, sites, language, flags, overlay, Optional.empty(), mutants);
   }
 
   /**
@@ -202,9 +206,11 @@ public record MeasuredSource(
       sources.followCompiler(request.file(), true);
     }
     List<String> flags = sources.flags().preprocessed();
+    List<String> overlay =
+        request.language() == Language.CPP ? sources.overlay().flags() : List.of();
     Path preprocessed = scratch.resolve("preprocessed");
     SourceReader.PlacedReading<MeasuredSource> measuring =
-        (text, unit, original) -> of(request, text, unit, original, flags, sources);
+        (text, unit, original) -> of(request, text, unit, original, flags, overlay, sources);
     MeasuredSource source;
     if (sharing.isEmpty()) {
       source =
@@ -261,7 +267,7 @@ public record MeasuredSource(
         new Model(
             file, functions, finder.decisions(), finder.conditions(), finder.switches(), List.of());
     return new MeasuredSource(
-        model, text, finder.sites(), Language.C, List.of(), Optional.empty(), List.of());
+        model, text, finder.sites(), Language.C, List.of(), List.of(), Optional.empty(), List.of());
   }
 
   private static MeasuredSource of(
@@ -270,6 +276,7 @@ public record MeasuredSource(
       TranslationUnit unit,
       OriginalText original,
       List<String> flags,
+      List<String> overlay,
       CheckedSources sources) {
     boolean cpp = request.language() == Language.CPP;
     DecisionFinder finder =
@@ -327,7 +334,14 @@ public record MeasuredSource(
             ? callMarks(new CallMarker(unit, text, cpp, all), model, measured)
             : Optional.empty();
     return new MeasuredSource(
-        model, text, finder.sites(), request.language(), flags, calls, sampled(mutants.changes()));
+        model,
+        text,
+        finder.sites(),
+        request.language(),
+        flags,
+        overlay,
+        calls,
+        sampled(mutants.changes()));
   }
 
   /** The mutants of a generated file would take all time from the others. Numbers stay in order. */

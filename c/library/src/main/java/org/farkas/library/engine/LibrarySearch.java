@@ -109,11 +109,14 @@ public final class LibrarySearch {
           rule);
     }
 
-    /** The share of their times that the phases keep if the trial gets so many rows. */
-    double shareFor(long rows) {
+    /** The share of their times that the later phases keep if the trial gets so many rows. */
+    double shareFor(long rows, long usedMillis) {
       long usable =
           Math.max(allowance.millis - rows * allowance.millisPerTest, allowance.millis / 3);
-      return Math.min(1, usable / (double) (searchMillis + polishMillis + strengthenMillis));
+      double ofAll = usable / (double) (searchMillis + polishMillis + strengthenMillis);
+      // The search knew fewer rows, so it may have taken more than its share.
+      double ofRest = (usable - usedMillis) / (double) (polishMillis + strengthenMillis);
+      return Math.min(1, Math.clamp(ofRest, ofAll / 2, ofAll));
     }
   }
 

@@ -67,6 +67,7 @@ final class SearchSession {
 
   LibrarySearch.Result run() throws IOException {
     LibrarySearch.Limits limits = request.limits();
+    long begin = subject.nowMillis();
     subject.define(members.views());
     EngineProcess.Answer answer =
         search(
@@ -90,8 +91,8 @@ final class SearchSession {
                         subject.goals(it.slots(), it.notes())))
             .filter(it -> !Steps.calls(it.steps()).isEmpty())
             .toList();
-    double share = limits.shareFor((long) (ROWS_PER_ENTRY * found.size()));
     long start = subject.nowMillis();
+    double share = limits.shareFor((long) (ROWS_PER_ENTRY * found.size()), start - begin);
     long millis = (long) (share * limits.polishMillis());
     new ViewLearner(api, members, subject, subject)
         .learn(

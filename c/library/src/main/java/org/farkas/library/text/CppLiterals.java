@@ -26,8 +26,8 @@ final class CppLiterals {
    */
   static String number(String text, CType type, boolean exact) {
     String plain = ValueText.number(text);
-    if (text.matches("[a-z]\\w*")) {
-      return text; // a parameter of the body, which has this type
+    if (isParameter(text)) {
+      return text; // it has this type
     }
     boolean isDigits = plain.matches("-?\\d+");
     return switch (type) {
@@ -49,6 +49,11 @@ final class CppLiterals {
               : cast(it.spelling(), plain);
       default -> plain;
     };
+  }
+
+  /** Whether the text of a number names a parameter of the body. */
+  static boolean isParameter(String text) {
+    return text.matches("[a-z]\\w*");
   }
 
   private static boolean isLetter(String code) {

@@ -115,6 +115,9 @@ final class CppStatements extends Statements {
   private String literal(ApiParameter parameter, ScenarioValue value, boolean exact) {
     Value cpp = parameter.cpp().orElseThrow();
     return switch (value) {
+      case ScenarioValue.Scalar(String text)
+          when cpp.isTemporary() && CppLiterals.isParameter(text) ->
+          CppLiterals.cast(cpp.spelling(), text);
       case ScenarioValue.Scalar it -> CppLiterals.number(it.text(), cpp.type(), exact);
       case ScenarioValue.Composed it when DataParameter.of(it).isPresent() -> {
         DataParameter data = DataParameter.of(it).orElseThrow();

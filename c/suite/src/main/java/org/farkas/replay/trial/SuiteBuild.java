@@ -351,6 +351,28 @@ public record SuiteBuild(
         compiler);
   }
 
+  /** The same with further flags for each file. */
+  public SuiteBuild withPartFlags(List<String> more) {
+    List<Part> all =
+        parts.stream()
+            .map(
+                it ->
+                    new Part(
+                        it.source(), Stream.concat(it.flags().stream(), more.stream()).toList()))
+            .toList();
+    return new SuiteBuild(
+        program,
+        needsClang,
+        flags,
+        all,
+        libraries,
+        pkgConfig,
+        needsUnity,
+        unity,
+        redirected,
+        compiler);
+  }
+
   /** The same framework with other files, which have all their flags. */
   public SuiteBuild withParts(List<Part> others, boolean clang) {
     return new SuiteBuild(

@@ -49,12 +49,18 @@ public record CppInterface(
    *
    * @param type as C would pass it; an object is a pointer to a record
    * @param spelling the type in C++; of an object or a referenced number, without its qualifiers
+   * @param isTemporary whether it is a number to which no variable binds, as for {@code int &&}
    */
-  public record Value(String name, CType type, Passing passing, String spelling) {
+  public record Value(
+      String name, CType type, Passing passing, String spelling, boolean isTemporary) {
+    Value(String name, CType type, Passing passing, String spelling) {
+      this(name, type, passing, spelling, false);
+    }
+
     static final Value NOTHING = new Value("", new CType.Void(), Passing.PLAIN, "void");
 
     Value named(String other) {
-      return new Value(other, type, passing, spelling);
+      return new Value(other, type, passing, spelling, isTemporary);
     }
 
     Value passed(Passing other) {

@@ -230,7 +230,15 @@ final class ValueReader {
     } else if (!isObject(type)) {
       return type.kind() == CXType_Pointer
           ? pointer(name, type)
-          : number(type).map(it -> new Value(name, it, Passing.PLAIN, spelled(type)));
+          : number(type)
+              .map(
+                  it ->
+                      new Value(
+                          name,
+                          it,
+                          Passing.PLAIN,
+                          spelled(type),
+                          whole.kind() == CXType_RValueReference));
     }
     boolean moves =
         whole.kind() == CXType_RValueReference

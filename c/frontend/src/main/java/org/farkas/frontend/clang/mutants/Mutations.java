@@ -153,7 +153,8 @@ record Mutations(OriginalText original, String text) {
     int kind = clang_getCursorUnaryOperatorKind(node.cursor());
     String operator = clang_getUnaryOperatorKindSpelling(kind).getString();
     AstNode operand = node.child(0);
-    boolean not = operator.equals("!") && scalar(operand);
+    // C++20 reads a != b as a negation, whose sign stands inside its operand.
+    boolean not = operator.equals("!") && scalar(operand) && node.start() < operand.start();
     if (!not && !(number(operand) && (operator.equals("-") || operator.equals("~")))) {
       return List.of();
     }

@@ -80,7 +80,7 @@ final class CppLibrary extends OpenLibrary {
   private final List<String> plainObjects;
   private final Optional<MeasuredSource> measuredHeaders;
   private final long frameworkMillis;
-  private final boolean opensFiles;
+  private final Set<String> externals;
 
   /** The flags for the shared libraries of this machine that it calls. */
   private final List<String> installed = new ArrayList<>();
@@ -152,12 +152,12 @@ final class CppLibrary extends OpenLibrary {
       List<LibraryObject> objects =
           Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
               .toList();
-      Set<String> externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
+      this.externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
       Set<String> undefined = undefined(externals);
       if (!undefined.isEmpty() && installed.addAll(InstalledLibraries.flagsFor(undefined))) {
         undefined = undefined(undefined);
       }
-      this.opensFiles = externals.stream().anyMatch(Externals::opensFiles);
+
       Map<String, String> replacements = Externals.ofCpp(externals, undefined);
       this.program =
           new LibraryProgram(objects, replacements, Language.CPP, linkFlags(), context.newFolder());
@@ -308,6 +308,11 @@ final class CppLibrary extends OpenLibrary {
     return forTests(own.getFirst().flags().original());
   }
 
+  @Override
+  List<String> flagsBesideMarks() {
+    return measuredHeaders.map(MeasuredSource::overlay).orElse(List.of());
+  }
+
   private List<String> linkFlags() {
     return Stream.concat(
             suiteFlags(own.getFirst()).stream().filter("-fopenmp"::equals), installed.stream())
@@ -320,14 +325,16 @@ final class CppLibrary extends OpenLibrary {
 
   /**
    * The suite and the findings compile the headers, but use only some templates. A test takes at
-   * least a thunk's time. A second or a varied trial compiles the framework and the tests again.
+   * least a thunk's time. A second trial compiles the framework and the tests again. A varied trial
+   * doubles the builds.
    */
   @Override
   Optional<TrialCosts> trialCosts() {
+    int builds = externals.stream().anyMatch(Externals::countsProcessors) ? 2 : 1;
     long perThunk = headerMillis() / Math.max(1, api().operations().size());
     return Optional.of(
             new TrialCosts(
-                2 * frameworkMillis + headerMillis() * 5 / 4,
+                builds * (2 * frameworkMillis + headerMillis() * 5 / 4),
                 Math.max(perThunk, 2 * frameworkMillis / TESTS_PER_FRAMEWORK)))
         .filter(_ -> context.hasDeadline());
   }
@@ -462,6 +469,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   String printCalls(SequencedMap<String, LibraryCalls> tests) {
+    boolean opensFiles = externals.stream().anyMatch(Externals::opensFiles);
     List<LinkedCppSuite.Body> bodies =
         tests.entrySet().stream()
             .map(
@@ -496,6 +504,7 @@ final class CppLibrary extends OpenLibrary {
             calls + CHECKED_CHILDREN,
             StandardCharsets.ISO_8859_1);
     List<String> flags = new ArrayList<>(flagsOfCalls());
+    flags.addAll(flagsBesideMarks());
     flags.addAll(List.of("-iquote", context.tests().toString(), projectFlag()));
     return program.link(
         LibraryObject.compile(file, flags, file.resolveSibling("calls.o")).object(),

@@ -170,6 +170,7 @@ final class InstalledRuns {
         Files.writeString(work.resolve(file.name()), recording(file), StandardCharsets.ISO_8859_1);
 
     List<String> flags = new ArrayList<>(library.flagsOfCalls());
+    flags.addAll(instrumented ? library.flagsBesideMarks() : List.of());
     flags.addAll(
         List.of("-iquote", existingFolder(work).toString(), "-include", prefix.toString()));
     Path object = work.resolve("rows.o");

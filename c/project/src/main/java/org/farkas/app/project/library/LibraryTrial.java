@@ -148,7 +148,8 @@ final class LibraryTrial {
                           instrumented
                               ? library.program().meter(left.words()::contains)
                               : Stream.concat(plainObjects.stream(), reporting.stream()).toList(),
-                          instrumented),
+                          instrumented)
+                      .withPartFlags(instrumented ? library.flagsBesideMarks() : List.of()),
                   suite.others())
               .run(
                   context.layout(),

@@ -154,6 +154,14 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   /** The flags with which a file that calls it is compiled. Their paths are absolute. */
   abstract List<String> flagsOfCalls();
 
+  /**
+   * Further flags for calls that clang compiles, and links with the marked files. A class may have
+   * other members for the build's compiler, whose lines these files have.
+   */
+  List<String> flagsBesideMarks() {
+    return List.of();
+  }
+
   /** What a program needs to print its slots, beside an object that calls the library. */
   abstract List<String> meter() throws IOException;
 
