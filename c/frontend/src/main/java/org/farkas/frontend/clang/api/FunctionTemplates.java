@@ -66,13 +66,14 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
             .max()
             .orElse(0);
     probes.meetsTemplates = true;
+    AstNode node = new AstNode(calls.unit(), template, null, 0);
     List<CXCursor> used =
-        probes.used.ofFunction(new AstNode(calls.unit(), template, null, 0)).stream()
+        probes.used.ofFunction(node).stream()
             .flatMap(it -> probe(template, owner, it))
             .toList()
             .stream()
             .filter(it -> !calls.of(it, new CallReader.Place(owner, List.of())).isEmpty())
-            .limit(deduced == 0 ? MAX_WRITTEN : MAX_DEDUCED)
+            .limit(Math.max(probes.used.committed(node), deduced == 0 ? MAX_WRITTEN : MAX_DEDUCED))
             .toList();
     return !used.isEmpty()
         ? used

@@ -13,12 +13,15 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.base.DebugLog;
 import org.farkas.frontend.clang.HeaderDeclarations;
 import org.farkas.frontend.clang.ast.IncludeErrors;
 import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.ast.Readings;
 import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.source.language.FileKind;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -52,9 +55,15 @@ public final class ParsedHeaders {
   /**
    * The project's tests and examples.
    *
-   * @param files some of their C++ sources, with absolute paths
+   * @param files some of their C++ sources, with real paths
+   * @param committed the files of the library's suite, if it has one
    */
-  public record Callers(Collection<String> texts, List<Path> files) {}
+  public record Callers(Collection<String> texts, List<Path> files, List<Path> committed) {
+    private List<Path> sources() {
+      return Stream.concat(committed.stream().filter(FileKind.SOURCE::has), files.stream())
+          .toList();
+    }
+  }
 
   /**
    * Parses the headers.
@@ -81,11 +90,11 @@ public final class ParsedHeaders {
     this.probes = new TemplateProbes();
     this.readers = unit -> new InterfaceReader(unit, isPublic, isOwn, probes, usedMembers);
     Path file = Files.writeString(scratch.resolve("interface.cpp"), includes);
-    this.first = Readings.run(() -> readFirst(file, isPublic, isPublic.or(isOwn), callers.files));
+    this.first = Readings.run(() -> readFirst(file, isPublic, isPublic.or(isOwn), callers));
   }
 
   private FirstReading readFirst(
-      Path file, Predicate<Path> isPublic, Predicate<Path> isOwn, List<Path> callers)
+      Path file, Predicate<Path> isPublic, Predicate<Path> isOwn, Callers callers)
       throws IOException {
     try (TranslationUnit unit = TranslationUnit.parseHeaders(file, arguments)) {
       FirstReading reading =
@@ -100,7 +109,7 @@ public final class ParsedHeaders {
               });
       if (reading.error.isEmpty() && probes.count() > 0) {
         arguments.addAll(unit.precompileTo(scratch.resolve("interface.pch")));
-        if (probes.meetsTemplates && !callers.isEmpty()) {
+        if (probes.meetsTemplates && !callers.sources().isEmpty()) {
           readCallers(callers, isOwn);
           // This reading asks for the instances that they use.
           QueryCache.during(() -> readers.apply(unit).read());
@@ -110,18 +119,24 @@ public final class ParsedHeaders {
     }
   }
 
-  private void readCallers(List<Path> callers, Predicate<Path> isOwn) throws IOException {
-    Path file = Files.writeString(scratch.resolve("callers.cpp"), UsedInstances.joined(callers));
+  private void readCallers(Callers callers, Predicate<Path> isOwn) throws IOException {
+    Path file =
+        Files.writeString(scratch.resolve("callers.cpp"), UsedInstances.joined(callers.sources()));
     try (TranslationUnit unit = TranslationUnit.parseCalls(file, arguments)) {
       DeclarationFiles files = new DeclarationFiles(unit);
       QueryCache.during(
           () -> {
+            Predicate<CXCursor> isOfLibrary = it -> files.isIn(it, isOwn);
+            probes.used.read(unit, it -> files.isIn(it, callers.files::contains), isOfLibrary, 1);
             probes.used.read(
-                unit, it -> files.isIn(it, callers::contains), it -> files.isIn(it, isOwn));
+                unit,
+                it -> files.isIn(it, callers.committed::contains),
+                isOfLibrary,
+                UsedInstances.COMMITTED);
             return true;
           });
     }
-    DebugLog.log("the instances in %d tests and examples are read", callers.size());
+    DebugLog.log("the instances in %d tests and examples are read", callers.sources().size());
   }
 
   public FirstReading first() {

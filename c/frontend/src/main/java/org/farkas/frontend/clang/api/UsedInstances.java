@@ -42,6 +42,9 @@ import org.jspecify.annotations.NullMarked;
 final class UsedInstances {
   private static final int MAX_USES = 12;
 
+  /** A use in the committed suite outweighs all others. Only a chosen instance earns coverage. */
+  static final int COMMITTED = 100_000;
+
   /** A macro that starts a test, as in {@code TEST_CASE("name")}. */
   private static final Pattern TEST_MACRO =
       Pattern.compile("(?m)^([A-Z][A-Z_0-9]++)\\h*+\\(.*\\)\\s*+\\{");
@@ -68,6 +71,8 @@ final class UsedInstances {
   /** By the types of the lambdas so far, the pointers to functions that take their places. */
   private final Map<String, String> lambdas = new HashMap<>();
 
+  private int weight;
+
   /**
    * One file with all callers, so that their framework is parsed once. The bodies of tests are
    * parsed even if it is not installed.
@@ -93,8 +98,11 @@ final class UsedInstances {
    *
    * @param isCaller whether a declaration stands in one of them
    * @param isOwn whether it belongs to the library
+   * @param weight what each instance counts at least
    */
-  void read(TranslationUnit unit, Predicate<CXCursor> isCaller, Predicate<CXCursor> isOwn) {
+  void read(
+      TranslationUnit unit, Predicate<CXCursor> isCaller, Predicate<CXCursor> isOwn, int weight) {
+    this.weight = weight;
     List<AstNode> nodes =
         unit.topLevel().stream()
             .filter(it -> isCaller.test(it.cursor()))
@@ -200,8 +208,9 @@ final class UsedInstances {
         + first.unit().fileLocation(first.location()).offset();
   }
 
-  private static <T> void count(Map<String, Map<T, Integer>> all, String template, T use) {
-    all.computeIfAbsent(template, _ -> new LinkedHashMap<>()).merge(use, 1, Integer::sum);
+  private <T> void count(Map<String, Map<T, Integer>> all, String template, T use) {
+    all.computeIfAbsent(template, _ -> new LinkedHashMap<>())
+        .merge(use, weight, (old, _) -> Math.max(old + 1, weight));
   }
 
   /** The commonest come first. */
@@ -211,6 +220,13 @@ final class UsedInstances {
 
   List<Use> ofFunction(AstNode template) {
     return commonest(functions.getOrDefault(placeOf(template), Map.of()));
+  }
+
+  /** How many instances of a function template the committed suite has. */
+  long committed(AstNode template) {
+    return functions.getOrDefault(placeOf(template), Map.of()).values().stream()
+        .filter(it -> it >= COMMITTED)
+        .count();
   }
 
   private static <T> List<T> commonest(Map<T, Integer> counts) {

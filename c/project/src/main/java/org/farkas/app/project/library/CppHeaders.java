@@ -91,7 +91,8 @@ record CppHeaders(List<Path> headers, List<Path> included) {
   record Read(CppHeaders exposed, CppInterface declared) {}
 
   /** Leaves out the headers that do not compile after the others. */
-  Read read(List<String> flags, ProjectTexts texts, LibraryContext context) throws IOException {
+  Read read(List<String> flags, ParsedHeaders.Callers callers, LibraryContext context)
+      throws IOException {
     List<Path> left = new ArrayList<>(headers);
     Map<Path, String> faulty = new TreeMap<>();
     while (!left.isEmpty()) {
@@ -101,7 +102,7 @@ record CppHeaders(List<Path> headers, List<Path> included) {
               flags,
               Set.copyOf(left)::contains,
               context.sources().measured(),
-              new ParsedHeaders.Callers(texts.callers(), texts.cppCallers()),
+              callers,
               context.newFolder());
       ParsedHeaders.FirstReading read = parsed.first();
       if (read.error().isEmpty()) {

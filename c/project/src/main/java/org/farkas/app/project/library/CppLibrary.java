@@ -23,6 +23,7 @@ import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.Shell;
 import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.frameworks.CatchStyle;
@@ -31,6 +32,7 @@ import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.frontend.clang.api.ParsedHeaders;
 import org.farkas.frontend.clang.instrument.HitMarks;
 import org.farkas.job.Suggestions;
 import org.farkas.library.api.CppCallOrders;
@@ -117,7 +119,7 @@ final class CppLibrary extends OpenLibrary {
     // Most often all headers compile, so their decisions are read beside their calls.
     try (Background<Optional<MeasuredSource>> ahead =
         Background.start("headers", () -> context.run(this::readHeaders, chosen))) {
-      read = chosen.read(flagsOfCalls(), texts, context);
+      read = chosen.read(flagsOfCalls(), callers(texts), context);
       this.exposed = read.exposed();
       this.measuredHeaders = exposed.equals(chosen) ? ahead.result() : readHeaders(exposed);
     }
@@ -184,6 +186,16 @@ final class CppLibrary extends OpenLibrary {
           unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
       this.plainObjects = plain.of(sources());
     }
+  }
+
+  private ParsedHeaders.Callers callers(ProjectTexts texts) {
+    List<Path> committed =
+        Stream.of(".cpp", ".h")
+            .map(it -> context.tests().resolve("test_" + unit + it))
+            .filter(Files::isRegularFile)
+            .map(ProjectFiles::real)
+            .toList();
+    return new ParsedHeaders.Callers(texts.callers(), texts.cppCallers(), committed);
   }
 
   private Optional<MeasuredSource> readHeaders(CppHeaders headers) throws IOException {
