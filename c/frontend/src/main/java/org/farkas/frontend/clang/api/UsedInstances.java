@@ -13,6 +13,7 @@ import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalCursor;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Syntax;
@@ -34,7 +36,6 @@ import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.TemplateArguments;
-import org.farkas.frontend.scan.HeaderText;
 import org.jspecify.annotations.NullMarked;
 
 /** The instances of a library's templates in its tests and examples, as clang sees them. */
@@ -80,7 +81,11 @@ final class UsedInstances {
   static String joined(List<Path> callers) {
     String macros =
         callers.stream()
-            .flatMap(it -> TEST_MACRO.matcher(HeaderText.of(it).text()).results())
+            .flatMap(
+                it ->
+                    TEST_MACRO
+                        .matcher(ProjectFiles.text(it, StandardCharsets.ISO_8859_1))
+                        .results())
             .map(it -> it.group(1))
             .distinct()
             .map("#ifndef %1$s\n#define %1$s(...) FARKAS_TEST(__COUNTER__)\n#endif\n"::formatted)
