@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.farkas.app.project.scope.FileRoles;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.base.ContentHash;
@@ -33,8 +34,8 @@ final class CMakeTargets {
   private final Map<String, JsonNode> byId = new LinkedHashMap<>();
   private final Map<String, BuildTarget> byName = new HashMap<>();
 
-  /** Whether it installs something, but no target and no library. Its programs then use headers. */
-  private final boolean deliversOnlyFiles;
+  /** Whether it installs headers but no target, and compiles no library. CMake 3.21 tells that. */
+  private final boolean deliversOnlyHeaders;
 
   /** A generator with several configurations lists each file once for each; the default counts. */
   final List<String> otherConfigurations = new ArrayList<>();
@@ -76,17 +77,24 @@ final class CMakeTargets {
         .forEach(it -> otherConfigurations.add(it.path("name").asText()));
     Path home = Path.of(model.at("/paths/source").asText());
     FileRoles roles = new FileRoles(home);
+    Predicate<String> isOwnFolder =
+        it -> roles.of(home.resolve(it).resolve("CMakeLists.txt").normalize(), List.of()).isEmpty();
     List<JsonNode> own = new ArrayList<>();
     for (JsonNode each : chosen.path("targets")) {
       JsonNode target = RecordJson.tree(reply.resolve(each.path("jsonFile").asText()));
       byId.put(target.path("id").asText(), target);
-      Path list = home.resolve(target.at("/paths/source").asText()).resolve("CMakeLists.txt");
-      if (!isFetched(target) && roles.of(list.normalize(), List.of()).isEmpty()) {
+      if (!isFetched(target) && isOwnFolder.test(target.at("/paths/source").asText())) {
         own.add(target);
       }
     }
-    this.deliversOnlyFiles =
-        chosen.at("/directories/0/hasInstallRule").asBoolean()
+    this.deliversOnlyHeaders =
+        chosen
+                .path("directories")
+                .valueStream()
+                .filter(it -> it.has("jsonFile") && isOwnFolder.test(it.path("source").asText()))
+                .map(it -> RecordJson.tree(reply.resolve(it.path("jsonFile").asText())))
+                .flatMap(it -> it.path("installers").valueStream())
+                .anyMatch(it -> it.path("destination").asText().matches("(.*/)?include(/.*)?"))
             && own.stream().noneMatch(it -> it.has("install") || isCompiledLibrary(it));
     byId.values().forEach(it -> byName.put(it.path("name").asText(), classified(it)));
   }
@@ -115,7 +123,7 @@ final class CMakeTargets {
       return new BuildTarget(name, BuildTarget.Kind.PROGRAM);
     }
     BuildTarget named = BuildTarget.ofProgram(name);
-    return deliversOnlyFiles && named.isProduct()
+    return deliversOnlyHeaders && named.isProduct()
         ? new BuildTarget(name, BuildTarget.Kind.EXAMPLE)
         : named;
   }

@@ -166,7 +166,6 @@ record CSuitePrinter(CLibrary library) {
   }
 
   String printCalls(SequencedMap<String, LibraryCalls> tests) {
-
     boolean opensFiles =
         library.externals.replacements.values().stream().anyMatch(SystemStubs::opensFiles);
     List<LinkedSuite.Body> bodies =
