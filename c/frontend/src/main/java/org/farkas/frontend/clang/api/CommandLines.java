@@ -25,6 +25,8 @@ final class CommandLines {
       String words = all.get(i + 1).spelling();
       if (all.get(i).spelling().equals("int")
           && all.get(i).passing() == Passing.PLAIN
+          // Another such pair is often a code and an output for its message.
+          && all.get(i + 1).name().matches("(?i).*(arg|word).*|av")
           && words.matches("(const )?char \\*(const )?\\*")) {
         List<Value> parameters = new ArrayList<>(all);
         parameters.subList(i, i + 2).clear();
