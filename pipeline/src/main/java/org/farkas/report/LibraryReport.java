@@ -24,7 +24,18 @@ public record LibraryReport(
     LibraryFunnel funnel,
     int rows,
     Mutants mutants,
-    Installed installed) {
+    Installed installed,
+    Internal internal) {
+  /**
+   * Set for a suite that includes sources, and calls their internal code.
+   *
+   * @param includes these sources, from the project's root
+   * @param targets those that only this suite covers
+   */
+  public record Internal(List<String> includes, int targets) {
+    public static final Internal NONE = new Internal(List.of(), 0);
+  }
+
   /**
    * The mutants that this run's search has had, if that has made the whole suite.
    *
@@ -70,6 +81,21 @@ public record LibraryReport(
         funnel,
         rows,
         new Mutants(mutants.all, mutants.killed, mutants.all == 0 ? 0 : count),
-        installed);
+        installed,
+        internal);
+  }
+
+  public LibraryReport with(Internal other) {
+    return new LibraryReport(
+        suite,
+        passed,
+        undeliveredTests,
+        changes,
+        blockingType,
+        funnel,
+        rows,
+        mutants,
+        installed,
+        other);
   }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  * What one kind of tests of a library achieves.
  *
  * @param kind see the constants
- * @param targets those that it covers. For direct tests, those that only they cover.
+ * @param targets those that it covers. For internal calls and direct tests, those that they add.
  * @param tests for public calls, the rows
  * @param killed for installed rows, the mutants that they are known to kill. For direct tests,
  *     those that only they kill.
@@ -20,6 +20,7 @@ public record Strength(
     String kind, long targets, long allTargets, long tests, long killed, long mutants) {
   public static final String INSTALLED = "installed";
   public static final String PUBLIC = "public";
+  public static final String INTERNAL = "internal";
   public static final String DIRECT = "direct";
 
   /** None if the run has no library tests, or was interrupted. */
@@ -28,6 +29,8 @@ public record Strength(
     ToLongFunction<ToLongFunction<LibraryReport>> sum = it -> all.stream().mapToLong(it).sum();
     long targets = report.totals().all();
     long byLibrary = report.modules().stream().mapToLong(ModuleReport::coveredByLibrary).sum();
+    long byInternal = sum.applyAsLong(it -> it.internal().targets());
+    long internalRows = sum.applyAsLong(it -> it.internal().includes().isEmpty() ? 0 : it.rows());
     long mutants = sum.applyAsLong(it -> it.mutants().all());
     long byInstalled = sum.applyAsLong(it -> it.installed().killed());
     long byDirect = sum.applyAsLong(it -> it.mutants().killedDirectly());
@@ -43,11 +46,12 @@ public record Strength(
                     byInstalled == 0 ? 0 : mutants),
                 new Strength(
                     PUBLIC,
-                    byLibrary,
+                    byLibrary - byInternal,
                     targets,
-                    sum.applyAsLong(LibraryReport::rows),
+                    sum.applyAsLong(LibraryReport::rows) - internalRows,
                     sum.applyAsLong(it -> it.mutants().killed()),
                     mutants),
+                new Strength(INTERNAL, byInternal, targets, internalRows, 0, 0),
                 new Strength(
                     DIRECT,
                     Math.max(0, report.totals().byGeneratedTests() - byLibrary),
@@ -67,13 +71,14 @@ public record Strength(
     return switch (kind) {
       case INSTALLED -> "Installed rows";
       case PUBLIC -> "Through the public interface";
+      case INTERNAL -> "Calls of internal code";
       default -> "Direct tests";
     };
   }
 
   /** Its figures in words. */
   public String text() {
-    String more = kind.equals(DIRECT) ? " more" : "";
+    String more = kind.equals(DIRECT) || kind.equals(INTERNAL) ? " more" : "";
     String coverage =
         "%s (%s %%), by %s"
             .formatted(

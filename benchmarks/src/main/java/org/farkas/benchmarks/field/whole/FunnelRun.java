@@ -31,8 +31,15 @@ record FunnelRun(String repository, WholeResult result, JsonNode project) {
     return new Share(counts() ? all - uncalled().size() : 0, all);
   }
 
+  /** By public calls alone. */
   Share coveredByLibrary() {
-    return ofTargets(sum("files", "coveredByLibrary"));
+    long internal =
+        project
+            .path("libraries")
+            .valueStream()
+            .mapToLong(it -> it.at("/internal/targets").asLong())
+            .sum();
+    return ofTargets(sum("files", "coveredByLibrary") - internal);
   }
 
   Share coveredByAll() {

@@ -39,6 +39,14 @@ public record StoredLibrary(String unit, SuiteRecord record, Header header) {
   /** The member of the header that has the terms. */
   public static final String TERMS = "terms";
 
+  /** The member of the header that names the sources which a suite of internal code includes. */
+  public static final String INCLUDES = "includes";
+
+  /** Named from the project's root; none for a suite of public calls. */
+  public List<Path> includedSources() {
+    return record.header().path(INCLUDES).valueStream().map(it -> Path.of(it.asText())).toList();
+  }
+
   public Terms terms() {
     return RecordJson.read(record.header().path(TERMS), Terms.class)
         .orElseThrow(() -> RecordFile.damaged(RecordFile.path(unit) + ":1"));
@@ -57,7 +65,9 @@ public record StoredLibrary(String unit, SuiteRecord record, Header header) {
                             new StoredLibrary(
                                 String.valueOf(file.getFileName()).replace(RecordFile.ENDING, ""),
                                 it,
-                                RecordJson.read(it.header().deepCopy().without(TERMS), Header.class)
+                                RecordJson.read(
+                                        it.header().deepCopy().without(List.of(TERMS, INCLUDES)),
+                                        Header.class)
                                     .filter(header -> !header.librarySuite.parts().isEmpty())
                                     .orElseThrow(() -> RecordFile.damaged(file + ":1"))))
                     .stream())

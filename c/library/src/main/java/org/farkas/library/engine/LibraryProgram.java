@@ -47,6 +47,7 @@ public final class LibraryProgram {
   private final Path scratch;
   private final Path joined;
   private final boolean cpp;
+  private final List<LibraryObject> objects;
   private final List<Path> own;
   private final List<String> libraries;
   private final Map<String, Path> wrappers = new HashMap<>();
@@ -73,8 +74,9 @@ public final class LibraryProgram {
     this.replacements = new TreeMap<>(replacements);
     this.joined = scratch.resolve("library.o");
     objects.forEach(it -> defined.addAll(it.symbols().defined()));
+    this.objects = List.copyOf(objects);
     this.own = objects.stream().map(LibraryObject::object).toList();
-    join(own, joined);
+    join(own.isEmpty() ? List.of(LibraryObject.plain("", List.of(), scratch)) : own, joined);
   }
 
   /** The flags for the other libraries that it needs. */
@@ -226,6 +228,13 @@ public final class LibraryProgram {
    */
   public List<String> meter(Predicate<String> hasStub) {
     return inputs("meter", hasStub);
+  }
+
+  /** The same library without one of its objects, for a suite that has that code itself. */
+  public LibraryProgram without(LibraryObject part, Path folder) throws IOException {
+    List<LibraryObject> others = objects.stream().filter(it -> !it.equals(part)).toList();
+    return new LibraryProgram(
+        others, replacements, cpp ? Language.CPP : Language.C, libraries, folder);
   }
 
   /** Links the search of a C library. */

@@ -18,8 +18,9 @@ import org.farkas.frontend.clang.api.CppInterface;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The text of a C++ suite that includes no source file.
+ * The text of the suite of a C++ library, which is linked with its sources.
  *
+ * @param isInternal whether it includes some of the sources instead, to call their internal code
  * @param framework GoogleTest, Catch2 or doctest; empty for a plain program
  * @param includes the public headers, after the standard ones
  * @param project the path of the project's root from the suite's folder, with a slash at its end
@@ -28,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record LinkedCppSuite(
     String unit,
+    boolean isInternal,
     Optional<TestFramework> framework,
     String includes,
     String project,
@@ -89,7 +91,7 @@ public record LinkedCppSuite(
   private String head() {
     return """
     /*
-     * Tests of a library through its public interface, written by Farkas.
+     * Tests of %2$s, written by Farkas.
      *
      * The expected values record what the code did when this file was generated.
      * A failing test means that the behaviour has changed, not that it is wrong.
@@ -97,7 +99,11 @@ public record LinkedCppSuite(
      * Build and run in this folder: make test_%1$s && ./test_%1$s
      */
     """
-        .formatted(unit);
+        .formatted(
+            unit,
+            isInternal
+                ? "the internal code of a library"
+                : "a library through its public interface");
   }
 
   private String stubs() {

@@ -86,12 +86,14 @@ public final class RowPrinter {
    *
    * @param isInstalled whether it lies among the project's own tests
    * @param checksLeaks whether its rows fail if they leave memory
+   * @param prefix starts the names of its tests
    * @param isTaken whether it has a name
    * @param clashes whether it has other code under the name of a piece
    */
   public record Target(
       boolean isInstalled,
       boolean checksLeaks,
+      String prefix,
       Predicate<String> isTaken,
       Predicate<RowSheet.Piece> clashes) {}
 
@@ -371,7 +373,9 @@ public final class RowPrinter {
     for (List<RowSheet.Entry> group : groups.values()) {
       boolean isMixed = !group.getFirst().function().equals(group.getLast().function());
       String stem =
-          Identifiers.ofFunction(group.getFirst().function()) + (isMixed ? "_and_others" : "");
+          target.prefix
+              + Identifiers.ofFunction(group.getFirst().function())
+              + (isMixed ? "_and_others" : "");
       for (int from = 0; from < group.size(); from += MAX_ROWS) {
         tables.add(
             new RowSheet.Table(

@@ -57,6 +57,11 @@ record CallReader(TranslationUnit unit, ValueReader values) {
         && clang_getCursorAvailability(function) != CXAvailability_NotAvailable;
   }
 
+  /** Whether only the compiler or the library itself calls a function of this name. */
+  static boolean isReserved(CXCursor function) {
+    return Cursors.name(function).matches("_.*|operator( new| delete|\"\"|,|->\\*| co_await).*");
+  }
+
   /** Its parameters in the text; none if the compiler has declared it. */
   private Stream<AstNode> written(CXCursor function) {
     AstNode node = new AstNode(unit, function, null, 0);
@@ -84,7 +89,7 @@ record CallReader(TranslationUnit unit, ValueReader values) {
     if (!isUsable(function)
         || clang_isFunctionTypeVariadic(type) != 0
         || clang_Type_getCXXRefQualifier(type) == CXRefQualifier_RValue
-        || Cursors.name(function).matches("_.*|operator( new| delete|\"\"|,|->\\*| co_await).*")) {
+        || isReserved(function)) {
       return List.of();
     }
     List<CXType> types = CppTypes.parameters(type);

@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * @param constants the enumerators that convert to numbers, by their qualified names
  * @param exceptions the classes that tests can expect, each before its bases
  * @param names those at file scope, which no variable may have
+ * @param offered the names of the functions for callers, also of those that have no call
  */
 @NullMarked
 public record CppInterface(
@@ -25,7 +26,8 @@ public record CppInterface(
     SequencedMap<String, Type> classes,
     SequencedMap<String, Long> constants,
     List<String> exceptions,
-    Set<String> names) {
+    Set<String> names,
+    Set<String> offered) {
 
   /** How a value gets into or out of a call. */
   public enum Passing {
@@ -205,7 +207,7 @@ public record CppInterface(
   }
 
   private CppInterface with(List<Call> others) {
-    return new CppInterface(others, classes, constants, exceptions, names);
+    return new CppInterface(others, classes, constants, exceptions, names, offered);
   }
 
   /** The same without some calls. */

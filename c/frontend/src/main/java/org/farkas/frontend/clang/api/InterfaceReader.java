@@ -65,19 +65,15 @@ final class InterfaceReader {
   private final SequencedMap<String, CppInterface.Type> classes = new LinkedHashMap<>();
 
   InterfaceReader(
-      TranslationUnit unit,
-      Predicate<Path> isPublic,
-      Predicate<Path> isOwn,
-      TemplateProbes probes,
-      Set<String> usedMembers) {
-    this.isOwn = isPublic.or(isOwn);
+      TranslationUnit unit, Exposure exposure, TemplateProbes probes, Set<String> usedMembers) {
+    this.isOwn = exposure::isOfLibrary;
     this.unit = unit;
     this.probes = probes;
     this.members = new ClassReader(unit, probes);
     this.values = new ValueReader(unit, members::isMoveOnly, usedMembers);
     this.reader = new CallReader(unit, values);
     this.helpers = new HelperCalls(unit, values, members, calls, classes);
-    this.declarations = new PublicDeclarations(unit, isPublic, isOwn, probes, values);
+    this.declarations = new PublicDeclarations(unit, exposure, probes, values);
   }
 
   /** The headers that define a function which only one file may have. */
@@ -126,10 +122,12 @@ final class InterfaceReader {
         classes,
         values.constants,
         exceptions(own),
-        top.stream().map(AstNode::spelling).collect(Collectors.toSet()));
+        top.stream().map(AstNode::spelling).collect(Collectors.toSet()),
+        declarations.offered);
   }
 
   private void add(CXCursor function, Optional<CXType> owner, List<CXCursor> overloads) {
+    declarations.offer(function);
     ReturnedRanges ranges = new ReturnedRanges(values, probes);
     if (function.kind() != CXCursor_FunctionTemplate) {
       for (Call each : reader.of(function, new CallReader.Place(owner, overloads))) {

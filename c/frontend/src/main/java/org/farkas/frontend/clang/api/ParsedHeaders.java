@@ -69,16 +69,9 @@ public final class ParsedHeaders {
    * Parses the headers.
    *
    * @param includes the lines that include them
-   * @param isPublic whether a header with an absolute path is one of them
-   * @param isOwn whether it belongs to the project, and not to a copied library
    */
   public ParsedHeaders(
-      String includes,
-      List<String> flags,
-      Predicate<Path> isPublic,
-      Predicate<Path> isOwn,
-      Callers callers,
-      Path scratch)
+      String includes, List<String> flags, Exposure exposure, Callers callers, Path scratch)
       throws IOException {
     Set<String> usedMembers =
         callers.texts.stream()
@@ -88,14 +81,12 @@ public final class ParsedHeaders {
     this.scratch = scratch;
     this.arguments = new ArrayList<>(HeaderDeclarations.arguments(Language.CPP, flags));
     this.probes = new TemplateProbes();
-    this.readers = unit -> new InterfaceReader(unit, isPublic, isOwn, probes, usedMembers);
+    this.readers = unit -> new InterfaceReader(unit, exposure, probes, usedMembers);
     Path file = Files.writeString(scratch.resolve("interface.cpp"), includes);
-    this.first = Readings.run(() -> readFirst(file, isPublic, isPublic.or(isOwn), callers));
+    this.first = Readings.run(() -> readFirst(file, exposure, callers));
   }
 
-  private FirstReading readFirst(
-      Path file, Predicate<Path> isPublic, Predicate<Path> isOwn, Callers callers)
-      throws IOException {
+  private FirstReading readFirst(Path file, Exposure exposure, Callers callers) throws IOException {
     try (TranslationUnit unit = TranslationUnit.parseHeaders(file, arguments)) {
       FirstReading reading =
           QueryCache.during(
@@ -104,13 +95,13 @@ public final class ParsedHeaders {
                 return new FirstReading(
                     reader.read(),
                     unit.firstError().map(TranslationUnit.SyntaxError::text),
-                    IncludeErrors.of(unit, isPublic),
+                    IncludeErrors.of(unit, exposure.isPublic()),
                     reader.definers());
               });
       if (reading.error.isEmpty() && probes.count() > 0) {
         arguments.addAll(unit.precompileTo(scratch.resolve("interface.pch")));
         if (probes.meetsTemplates && !callers.sources().isEmpty()) {
-          readCallers(callers, isOwn);
+          readCallers(callers, exposure::isOfLibrary);
           // This reading asks for the instances that they use.
           QueryCache.during(() -> readers.apply(unit).read());
         }

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
@@ -50,7 +51,11 @@ final class PublicDeclarations {
   /** The headers that define a function which only one file may have. */
   final Set<Path> definers = new HashSet<>();
 
+  /** The qualified names of the functions that callers can use, with or without a call here. */
+  final Set<String> offered = new TreeSet<>();
+
   private final TranslationUnit unit;
+  private final boolean withInternals;
   private final Predicate<Path> isPublic;
   private final TemplateProbes probes;
   private final ValueReader values;
@@ -66,19 +71,20 @@ final class PublicDeclarations {
   private final SequencedMap<String, AstNode> templates = new LinkedHashMap<>();
 
   PublicDeclarations(
-      TranslationUnit unit,
-      Predicate<Path> isPublic,
-      Predicate<Path> isOwn,
-      TemplateProbes probes,
-      ValueReader values) {
+      TranslationUnit unit, Exposure exposure, TemplateProbes probes, ValueReader values) {
     this.unit = unit;
     this.files = new DeclarationFiles(unit);
+    this.withInternals = exposure.withInternals();
     // Headers that only include others publish what those declare, wherever they lie.
     this.isPublic =
-        unit.topLevel().stream()
-                .anyMatch(it -> !Cursors.inSystemHeader(it.cursor()) && isIn(it.cursor(), isPublic))
-            ? isPublic
-            : isOwn;
+        !withInternals
+                && unit.topLevel().stream()
+                    .anyMatch(
+                        it ->
+                            !Cursors.inSystemHeader(it.cursor())
+                                && isIn(it.cursor(), exposure.isPublic()))
+            ? exposure.isPublic()
+            : exposure.isOwn();
     this.probes = probes;
     this.values = values;
   }
@@ -102,8 +108,19 @@ final class PublicDeclarations {
         && !isBaseOfStandIn(type)
         && (aliased.contains(ValueReader.spelled(type))
             || Cursors.scopes(declaration).stream()
-                .noneMatch(
-                    it -> it.kind() == CXCursor_Namespace && Cursors.name(it).matches(INTERNAL)));
+                .noneMatch(it -> it.kind() == CXCursor_Namespace && isHidden(Cursors.name(it))));
+  }
+
+  private boolean isHidden(String namespace) {
+    return namespace.equals(TemplateProbes.NAMESPACE)
+        || (!withInternals && namespace.matches(INTERNAL));
+  }
+
+  /** Notes a function that is meant for callers. */
+  void offer(CXCursor function) {
+    if (CallReader.isUsable(function) && !CallReader.isReserved(function)) {
+      offered.add(CppNames.qualified(function));
+    }
   }
 
   /** Such an object is only valid as a part of the stand-in. */
@@ -133,9 +150,8 @@ final class PublicDeclarations {
     if (Cursors.inSystemHeader(cursor)) {
       return;
     } else if (node.kind() == CXCursor_Namespace || node.kind() == CXCursor_LinkageSpec) {
-      if (node.kind() == CXCursor_LinkageSpec
-          || !node.spelling().matches(INTERNAL + "|" + TemplateProbes.NAMESPACE)) {
-        if (node.kind() == CXCursor_Namespace) {
+      if (node.kind() == CXCursor_LinkageSpec || !isHidden(node.spelling())) {
+        if (node.kind() == CXCursor_Namespace && !node.spelling().isEmpty()) {
           probes.namespaces.add(CppNames.qualified(cursor));
         }
         node.children().forEach(this::visit);
@@ -178,6 +194,9 @@ final class PublicDeclarations {
         node.children().stream()
             .filter(it -> it.kind() == CXCursor_FunctionTemplate && CppNames.isPublic(it.cursor()))
             .forEach(probes::study);
+        node.children().stream()
+            .filter(it -> it.kind() == CXCursor_CXXMethod)
+            .forEach(it -> offer(it.cursor()));
         meetInstances(node);
       }
       default -> {

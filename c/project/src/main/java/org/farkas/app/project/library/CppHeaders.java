@@ -15,6 +15,7 @@ import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.frontend.clang.api.Exposure;
 import org.farkas.frontend.clang.api.ParsedHeaders;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.text.CppSupport;
@@ -26,9 +27,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param headers with absolute paths
  * @param included the project's headers that its sources include
+ * @param sources those whose internal code is called too, with absolute paths; most often none
  */
 @NullMarked
-record CppHeaders(List<Path> headers, List<Path> included) {
+record CppHeaders(List<Path> headers, List<Path> included, List<Path> sources) {
   /** So many headers that do not compile are named without {@code --verbose}. */
   private static final int MAX_NAMED = 10;
 
@@ -71,7 +73,7 @@ record CppHeaders(List<Path> headers, List<Path> included) {
         .map(context.root()::resolve)
         .filter(it -> !headers.contains(it))
         .forEach(headers::add);
-    return new CppHeaders(headers, included);
+    return new CppHeaders(headers, included, List.of());
   }
 
   /** Those that belong to another library of the project, which is in C and has its own suite. */
@@ -87,6 +89,12 @@ record CppHeaders(List<Path> headers, List<Path> included) {
         .toList();
   }
 
+  /** The same after some sources. */
+  CppHeaders after(List<Path> files) {
+    return new CppHeaders(
+        headers.stream().filter(it -> !files.contains(it)).toList(), included, files);
+  }
+
   /** The headers that compile, with their calls. */
   record Read(CppHeaders exposed, CppInterface declared) {}
 
@@ -95,13 +103,14 @@ record CppHeaders(List<Path> headers, List<Path> included) {
       throws IOException {
     List<Path> left = new ArrayList<>(headers);
     Map<Path, String> faulty = new TreeMap<>();
-    while (!left.isEmpty()) {
+    while (!left.isEmpty() || !sources.isEmpty()) {
+      CppHeaders tried = new CppHeaders(List.copyOf(left), included, sources);
       ParsedHeaders parsed =
           new ParsedHeaders(
-              includes(left, it -> it),
+              tried.preamble(it -> it),
               flags,
-              Set.copyOf(left)::contains,
-              context.sources().measured(),
+              new Exposure(
+                  Set.copyOf(left)::contains, context.sources().measured(), !sources.isEmpty()),
               callers,
               context.newFolder());
       ParsedHeaders.FirstReading read = parsed.first();
@@ -110,7 +119,7 @@ record CppHeaders(List<Path> headers, List<Path> included) {
           continue; // the suite would define its functions again
         }
         name(faulty, context);
-        return new Read(new CppHeaders(left, included), parsed.declared());
+        return new Read(tried, parsed.declared());
       }
       String error = read.error().get();
       DebugLog.log("the public headers do not compile together: %s", error);
@@ -123,7 +132,11 @@ record CppHeaders(List<Path> headers, List<Path> included) {
     throw LibraryProgram.failure("it has no public header that compiles");
   }
 
-  private static void name(Map<Path, String> faulty, LibraryContext context) {
+  /** A header that only fails after some sources has its tests in the public suite. */
+  private void name(Map<Path, String> faulty, LibraryContext context) {
+    if (!sources.isEmpty()) {
+      return;
+    }
     List<String> lines =
         faulty.entrySet().stream()
             .map(
@@ -183,17 +196,19 @@ record CppHeaders(List<Path> headers, List<Path> included) {
         .toList();
   }
 
-  private static String includes(List<Path> headers, UnaryOperator<Path> spelling) {
+  /** The start of a file that calls the library. */
+  String preamble(UnaryOperator<Path> spelling) {
     return CppSupport.STANDARD_HEADERS
         + "\n"
+        + FileBatches.includes(sources, spelling)
         + headers.stream()
             .map(spelling)
             .map("#include \"%s\"\n"::formatted)
             .collect(Collectors.joining());
   }
 
-  /** The start of a file that calls the library. */
-  String preamble(UnaryOperator<Path> spelling) {
-    return includes(headers, spelling);
+  /** Whether the preamble includes a file with an absolute path. */
+  boolean has(Path file) {
+    return headers.contains(file) || sources.contains(file);
   }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,7 @@ import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.InstalledLibraries;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.engine.MarkedPreamble;
 import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.engine.ThunkObject;
 import org.farkas.library.text.CppSupport;
@@ -74,14 +76,19 @@ final class CppLibrary extends OpenLibrary {
       int farkas_checks_children = pthread_atfork(0, 0, [] { __farkas_test(1); });
       """;
 
-  private final CppHeaders exposed;
+  final CppHeaders exposed;
+  final Choices choices;
   private final UsageExamples examples;
   private final ThunkObject thunks;
   private final LibraryProgram program;
+  private final LibraryProgram measured;
+  private final List<String> markedPreamble;
+  private final Map<String, String> uncallable = new TreeMap<>();
   private final LinkedCppSuite suite;
   private final List<String> plainObjects;
   private final Optional<MeasuredSource> measuredHeaders;
   private final long frameworkMillis;
+  private final long openingMillis;
   private final Set<String> externals;
 
   /** The flags for the shared libraries of this machine that it calls. */
@@ -91,30 +98,39 @@ final class CppLibrary extends OpenLibrary {
   private record Framework(Optional<TestFramework> kind, long millis) {}
 
   /**
+   * What its tests may call.
+   *
+   * @param headers empty to choose the public ones
+   * @param storedFramework that of the committed suite
+   * @param wanted whether tests may make a call
+   */
+  record Choices(
+      Optional<CppHeaders> headers,
+      List<LibraryOptions.Fixture> fixtures,
+      Optional<String> storedFramework,
+      Predicate<CppInterface.Call> wanted) {}
+
+  /**
    * Reads the headers, and compiles their thunks. Beside the thunks, other processors compile the
    * sources for the trial.
    *
    * @param own the first is a C++ file
-   * @param storedFramework that of the committed suite
-   * @param wanted whether tests may make a call
    */
   CppLibrary(
       String unit,
       List<LibraryFile> own,
-      List<LibraryOptions.Fixture> fixtures,
-      Optional<String> storedFramework,
-      Predicate<CppInterface.Call> wanted,
+      Choices choices,
       ProjectTexts texts,
       LibraryContext context)
       throws IOException {
     super(unit, own, context);
+    this.choices = choices;
+    long startMillis = context.whole().nowMillis();
+    List<Path> ofFixtures = choices.fixtures.stream().map(LibraryOptions.Fixture::file).toList();
     CppHeaders chosen =
-        CppHeaders.of(
-            own,
-            fixtures.stream().map(LibraryOptions.Fixture::file).toList(),
-            flagsOfCalls(),
-            texts,
-            context);
+        choices.headers.isPresent()
+            ? choices.headers.get()
+            : CppHeaders.of(own, ofFixtures, flagsOfCalls(), texts, context);
     CppHeaders.Read read;
     // Most often all headers compile, so their decisions are read beside their calls.
     try (Background<Optional<MeasuredSource>> ahead =
@@ -124,8 +140,8 @@ final class CppLibrary extends OpenLibrary {
       this.measuredHeaders = exposed.equals(chosen) ? ahead.result() : readHeaders(exposed);
     }
     DebugLog.log("the headers of %s are read", unit);
-    files.removeIf(it -> exposed.headers().contains(context.root().resolve(it.source().file())));
-    CppInterface declared = withFixtures(read.declared(), fixtures);
+    files.removeIf(it -> exposed.has(context.root().resolve(it.source().file())));
+    CppInterface declared = withFixtures(read.declared(), choices.fixtures);
     this.examples =
         new UsageExamples(
             declared.calls().stream()
@@ -135,16 +151,17 @@ final class CppLibrary extends OpenLibrary {
     texts.callers().forEach(examples::read);
     try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
         Background<Framework> framework =
-            Background.start("framework", () -> framework(storedFramework));
+            Background.start("framework", () -> framework(choices.storedFramework));
         PlainObjects plain =
             compile(build(unit + ".cpp", List.of(), List.of()), plainSources(), beside.path())) {
       this.thunks =
           ThunkObject.compile(
-              declared.without(restricted(declared, wanted)),
+              declared.without(restricted(declared, choices.wanted)),
               examples,
               markedHeaders(),
               context.newFolder());
-      if (!thunks.lostFunctions().isEmpty()) {
+      noteUncallable(declared);
+      if (!thunks.lostFunctions().isEmpty() && !isInternal()) {
         context
             .user()
             .note(
@@ -163,6 +180,11 @@ final class CppLibrary extends OpenLibrary {
       Map<String, String> replacements = Externals.ofCpp(externals, undefined);
       this.program =
           new LibraryProgram(objects, replacements, Language.CPP, linkFlags(), context.newFolder());
+      // The variables of the sources must exist once, so the suite's own marked copy replaces the
+      // thunks.
+      this.measured =
+          isInternal() ? program.without(thunks.object(), context.newFolder()) : program;
+      this.markedPreamble = markedPreamble();
       // Stored suites number the stubs for their sources first.
       List<String> missing =
           undefined.stream()
@@ -176,6 +198,7 @@ final class CppLibrary extends OpenLibrary {
       this.suite =
           new LinkedCppSuite(
               unit,
+              isInternal(),
               framework.result().kind(),
               exposed.preamble(context.tests()::relativize),
               context.tests().relativize(context.root()) + "/",
@@ -184,8 +207,43 @@ final class CppLibrary extends OpenLibrary {
       DebugLog.log(
           "%s has %d operations from %d headers; it calls %s",
           unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
+      this.openingMillis = context.whole().nowMillis() - startMillis;
       this.plainObjects = plain.of(sources());
     }
+  }
+
+  private void noteUncallable(CppInterface declared) {
+    declared
+        .offered()
+        .forEach(it -> uncallable.put(it, "Farkas finds no instance or arguments for it"));
+    declared.calls().forEach(it -> uncallable.remove(it.name()));
+    thunks.lostFunctions().forEach(it -> uncallable.put(it, "its calls do not compile"));
+  }
+
+  /** No flags unless the suite would have unmarked copies of functions. */
+  private List<String> markedPreamble() throws IOException {
+    Optional<MeasuredSource> source =
+        measuredHeaders.filter(
+            it ->
+                isInternal()
+                    || it.model().functions().stream()
+                        .anyMatch(MeasuredSource.Definition::internal));
+    if (source.isEmpty()) {
+      return List.of();
+    }
+    Set<Path> included = new LinkedHashSet<>(LibraryFile.headersIn(source.get().text()));
+    included.addAll(exposed.headers());
+    included.addAll(exposed.sources());
+    return MarkedPreamble.flags(
+        source.get(),
+        thunks.object().marked().orElseThrow(),
+        included,
+        Stream.concat(checkedFlags().stream(), flagsBesideMarks().stream()).toList(),
+        context.newFolder());
+  }
+
+  private List<String> checkedFlags() {
+    return forTests(LibraryFile.checkedFlags(own.getFirst().source(), context));
   }
 
   private ParsedHeaders.Callers callers(ProjectTexts texts) {
@@ -199,13 +257,16 @@ final class CppLibrary extends OpenLibrary {
   }
 
   private Optional<MeasuredSource> readHeaders(CppHeaders headers) throws IOException {
-    boolean mutates = context.options().writesSuites() && options.work().strengthen();
+    boolean mutates =
+        context.options().writesSuites()
+            && options.work().strengthen()
+            && headers.sources().isEmpty();
     return MeasuredSource.read(
         new MeasuredSource.Request(
             Files.writeString(
                 context.newFolder().resolve("headers.cpp"), headers.preamble(it -> it)),
             Language.CPP,
-            forTests(LibraryFile.checkedFlags(own.getFirst().source(), context)),
+            checkedFlags(),
             options.criterion().onRequest(),
             context.sources().measured(),
             false,
@@ -316,6 +377,24 @@ final class CppLibrary extends OpenLibrary {
   }
 
   @Override
+  SuiteBuild measuring(SuiteBuild build, Set<String> words) {
+    return build
+        .withObjects(measured.meter(words::contains), true)
+        .withPartFlags(
+            Stream.concat(flagsBesideMarks().stream(), markedPreamble.stream()).toList());
+  }
+
+  @Override
+  Map<String, String> uncallable() {
+    return uncallable;
+  }
+
+  @Override
+  List<Path> includedSources() {
+    return exposed.sources().stream().map(context.root()::relativize).toList();
+  }
+
+  @Override
   List<String> flagsOfCalls() {
     return forTests(own.getFirst().flags().original());
   }
@@ -349,6 +428,11 @@ final class CppLibrary extends OpenLibrary {
                 builds * (2 * frameworkMillis + headerMillis() * 5 / 4),
                 Math.max(perThunk, 2 * frameworkMillis / TESTS_PER_FRAMEWORK)))
         .filter(_ -> context.hasDeadline());
+  }
+
+  /** How long another suite of this library would take, without its search. */
+  long buildMillis() {
+    return openingMillis + trialCosts().map(TrialCosts::fixedMillis).orElse(0L);
   }
 
   @Override
@@ -464,7 +548,12 @@ final class CppLibrary extends OpenLibrary {
   @Override
   String printPlain(RowSheet sheet) {
     return new LinkedCppSuite(
-            unit, Optional.empty(), suite.includes(), suite.project(), suite.missing())
+            unit,
+            isInternal(),
+            Optional.empty(),
+            suite.includes(),
+            suite.project(),
+            suite.missing())
         .text(api().cpp().orElseThrow(), sheet);
   }
 

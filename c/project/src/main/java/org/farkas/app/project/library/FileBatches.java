@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -135,33 +136,45 @@ record FileBatches(LibraryContext context) {
 
   /** Such a file may configure a header, change what follows it, or be a program. */
   private boolean standsAlone(ModuleSource source) {
-    Matcher macro = DEFINE.matcher(code(source));
-    return CHANGES_OTHERS.matcher(code(source)).find()
-        || (macro.find()
-            && Include.in(text(source)).stream().anyMatch(it -> it.start() > macro.start()));
+    String text = text(pathOf(source));
+    String code = CLexer.masked(text);
+    Matcher macro = DEFINE.matcher(code);
+    return CHANGES_OTHERS.matcher(code).find()
+        || (macro.find() && Include.in(text).stream().anyMatch(it -> it.start() > macro.start()));
   }
 
-  private String text(ModuleSource source) {
-    return ProjectFiles.text(context.root().resolve(source.file()), StandardCharsets.ISO_8859_1);
+  private Path pathOf(ModuleSource source) {
+    return context.root().resolve(source.file());
   }
 
-  private String code(ModuleSource source) {
-    return CLexer.masked(text(source));
+  private static String text(Path file) {
+    return ProjectFiles.text(file, StandardCharsets.ISO_8859_1);
   }
 
-  /** The file that a compiler reads for a batch. No macro of one file reaches the next. */
+  /** The file that a compiler reads for a batch. */
   Path file(List<ModuleSource> batch) throws IOException {
-    if (batch.size() == 1) {
-      return context.root().resolve(batch.getFirst().file());
-    }
+    List<Path> files = batch.stream().map(this::pathOf).toList();
+    return files.size() == 1
+        ? files.getFirst()
+        : Files.writeString(context.newFolder().resolve("batch.cpp"), includes(files, it -> it));
+  }
+
+  /** The lines that include some sources. No macro of one file reaches what follows it. */
+  static String includes(List<Path> files, UnaryOperator<Path> spelling) {
     StringBuilder text = new StringBuilder();
-    for (ModuleSource each : batch) {
-      List<String> macros = DEFINE.matcher(code(each)).results().map(it -> it.group(1)).toList();
+    for (Path each : files) {
+      List<String> macros =
+          DEFINE
+              .matcher(CLexer.masked(text(each)))
+              .results()
+              .map(it -> it.group(1))
+              .distinct()
+              .toList();
       macros.forEach(it -> text.append("#pragma push_macro(\"%s\")\n".formatted(it)));
-      text.append("#include \"%s\"\n".formatted(context.root().resolve(each.file())));
+      text.append("#include \"%s\"\n".formatted(spelling.apply(each)));
       macros.forEach(it -> text.append("#pragma pop_macro(\"%s\")\n".formatted(it)));
     }
-    return Files.writeString(context.newFolder().resolve("batch.cpp"), text);
+    return text.toString();
   }
 
   /** Whether a call could reach a private function of another file, which has the same name. */

@@ -43,7 +43,7 @@ public final class Libraries {
   private static final double SHARE = 0.4;
 
   /** In C++, the searches of single functions add little, so they get only what a stall leaves. */
-  private static final double CPP_SHARE = 0.95;
+  static final double CPP_SHARE = 0.95;
 
   private static final String OF_PROGRAM = "_as_program_library";
   private static final long DEFAULT_MILLIS = 60_000;
@@ -57,6 +57,7 @@ public final class Libraries {
   private final LibraryOptions wishes;
   private final Set<String> taken;
   private final List<StoredLibrary> unjudged;
+  private final List<InternalSuites> internals = new ArrayList<>();
   private final Result result;
   private final Set<Language> storedLanguages;
   private final boolean addsLanguages;
@@ -158,7 +159,8 @@ public final class Libraries {
             LibraryFunnel.NONE,
             0,
             LibraryReport.Mutants.NONE,
-            LibraryReport.Installed.NONE));
+            LibraryReport.Installed.NONE,
+            LibraryReport.Internal.NONE));
   }
 
   /** Takes the files that the record of a suite names, and returns their paths. */
@@ -244,9 +246,31 @@ public final class Libraries {
                     texts,
                     left,
                     part.applyAsDouble(group)));
+    internals.forEach(it -> attempt("the internal code", () -> runInternal(it)));
     if (wants(Language.C)) {
       int firstSlot = Math.max(cSlots, LibraryFile.endSlot(cppFiles));
       attempt("a program", () -> runPrograms(context.programs(ofC), files, firstSlot, texts));
+    }
+  }
+
+  /** The committed suites of a library's internal code, and then new ones while there is time. */
+  private void runInternal(InternalSuites suites) {
+    for (StoredLibrary each : unjudged.stream().filter(suites::owns).toList()) {
+      unjudged.remove(each);
+      attempt(each.unit(), () -> result.reports.add(suites.judge(each)))
+          .ifPresent(problem -> notCompared(each, problem));
+    }
+    for (Optional<LibraryFile> next = suites.next(); next.isPresent(); next = suites.next()) {
+      LibraryFile file = next.get();
+      String unit = freeName(suites.stem());
+      try {
+        Optional.of(suites.add(unit, file))
+            .filter(it -> !it.passed().isEmpty())
+            .ifPresent(result.reports::add);
+      } catch (DiagnosticException e) {
+        // The direct tests of these files still follow.
+        DebugLog.log("%s gets no tests: %s", unit, e.diagnostic().message());
+      }
     }
   }
 
@@ -321,6 +345,7 @@ public final class Libraries {
         unjudged.stream()
             .filter(it -> it.language() == group.getFirst().language())
             .filter(it -> it.unit().contains(OF_PROGRAM) == files.isProgram)
+            .filter(it -> it.includedSources().isEmpty())
             .filter(
                 it ->
                     it.header().sources().stream()
@@ -351,25 +376,37 @@ public final class Libraries {
                               : new CppLibrary(
                                   unit,
                                   it,
-                                  fixturesIn(Language.CPP),
-                                  stored.map(each -> each.build().framework()),
-                                  _ -> true,
+                                  new CppLibrary.Choices(
+                                      Optional.empty(),
+                                      fixturesIn(Language.CPP),
+                                      stored.map(each -> each.build().framework()),
+                                      _ -> true),
                                   texts,
                                   context),
                       group);
               if (stored.isPresent() || isWorthSearching(library)) {
-                result.reports.add(
+                LibraryRun run = context.run(it -> new LibraryRun(it, stored, part), library);
+                LibraryReport report =
                     context.run(
                         it ->
-                            new LibraryRun(it, stored, part)
-                                .run(
-                                    new LibrarySeeds(it, texts),
-                                    () -> searchMillis(it, millis, share),
-                                    result.credit,
-                                    wishes.installs()
-                                        && !files.isProgram
-                                        && !(it instanceof CLibrary ofC && ofC.isOnlyProgram)),
-                        library));
+                            run.run(
+                                new LibrarySeeds(it, texts),
+                                () -> searchMillis(it, millis, share),
+                                result.credit,
+                                wishes.installs()
+                                    && !files.isProgram
+                                    && !(it instanceof CLibrary ofC && ofC.isOnlyProgram)),
+                        library);
+                result.reports.add(report);
+                if (library instanceof CppLibrary cpp) {
+                  boolean adds =
+                      (stored.isEmpty() || wishes.mode() == LibraryOptions.Mode.ON)
+                          && report.changes().isEmpty()
+                          && context.options().writesSuites();
+                  internals.add(
+                      new InternalSuites(
+                          cpp, run.scenarios().toList(), adds, texts, result.credit));
+                }
                 result.models.add(library);
                 result
                     .credit
@@ -387,7 +424,7 @@ public final class Libraries {
   }
 
   /** In C++, the builds before a search and its trial would overrun a total budget. */
-  private static long searchMillis(OpenLibrary library, long millis, Budget share) {
+  static long searchMillis(OpenLibrary library, long millis, Budget share) {
     return library
         .trialCosts()
         .map(it -> Math.max(millis / 8, share.remainingMillis() - it.fixedMillis()))
@@ -436,6 +473,10 @@ public final class Libraries {
                 ? plain
                 : target.replaceFirst("^lib(.+?)\\.(so|l?a)\\b.*", "$1").replaceAll("\\W", "_"))
             + (files.isProgram ? OF_PROGRAM : "_library");
+    return freeName(stem);
+  }
+
+  private String freeName(String stem) {
     return IntStream.iterate(1, i -> i + 1)
         .mapToObj(i -> i == 1 ? stem : stem + i)
         .filter(taken::add)

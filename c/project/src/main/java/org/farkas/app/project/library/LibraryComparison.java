@@ -108,9 +108,7 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
       return Optional.empty();
     }
     RowSheet sheet =
-        recorded(
-            old,
-            oneTestEach(NewRows.print(source, rows, SuiteText.EMPTY, false, old.checksLeaks())));
+        recorded(old, oneTestEach(NewRows.print(source, rows, SuiteText.EMPTY, false, old)));
     SequencedMap<String, LibraryCalls> calls = new LinkedHashMap<>();
     for (RowSheet.Table each : sheet.tables()) {
       Row row = each.entries().getFirst().row();

@@ -68,8 +68,7 @@ final class LibraryLosses {
                     Stream.concat(
                         Stream.of(it), library.api().macros().getOrDefault(it, Set.of()).stream()))
             .collect(Collectors.toSet());
-    return library
-        .functions()
+    return Stream.concat(library.functions(), library.uncallable().keySet().stream())
         .distinct()
         .sorted()
         .map(
@@ -103,7 +102,7 @@ final class LibraryLosses {
   }
 
   private String whyUncallable(String function) {
-    return library.api().uncallable().getOrDefault(function, "its inputs are restricted");
+    return library.uncallable().getOrDefault(function, "its inputs are restricted");
   }
 
   private static String unbuilt(String type) {
@@ -171,7 +170,6 @@ final class LibraryLosses {
                         "",
                         "name a function that builds one under fixtures:")));
     library
-        .api()
         .uncallable()
         .forEach(
             (name, why) ->

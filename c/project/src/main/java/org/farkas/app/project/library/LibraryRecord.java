@@ -1,6 +1,7 @@
 package org.farkas.app.project.library;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -174,12 +175,14 @@ final class LibraryRecord {
                 .distinct()
                 .toList(),
             suite.build());
-    SuiteRecord record =
-        new SuiteRecord(
-            ((ObjectNode) RecordJson.node(header)).set(StoredLibrary.TERMS, RecordJson.node(terms)),
-            List.of(),
-            Set.of(),
-            List.copyOf(sections.values()));
+    ObjectNode line = (ObjectNode) RecordJson.node(header);
+    line.set(StoredLibrary.TERMS, RecordJson.node(terms));
+    if (library.isInternal()) {
+      line.set(
+          StoredLibrary.INCLUDES,
+          RecordJson.node(library.includedSources().stream().map(Path::toString).toList()));
+    }
+    SuiteRecord record = new SuiteRecord(line, List.of(), Set.of(), List.copyOf(sections.values()));
     return OutputFile.text(
         RecordFile.path(library.unit),
         RecordFile.text(record.restamped(suite.text(), team)),

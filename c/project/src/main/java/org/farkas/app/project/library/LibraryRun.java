@@ -120,6 +120,11 @@ final class LibraryRun {
     this.variation = new LibraryVariation(library, trial.plainObjects);
   }
 
+  /** The calls of all its rows. */
+  Stream<Scenario> scenarios() {
+    return Stream.concat(record.scenarios(), added.stream().map(it -> it.calls().scenario()));
+  }
+
   /** Credits the passing tests of the suite as it stands afterwards. */
   LibraryReport run(
       LibrarySeeds seeds, LongSupplier searchMillis, LibraryCredit credit, boolean installs)
@@ -128,8 +133,7 @@ final class LibraryRun {
         new RowOffers(
             seeds,
             searchMillis,
-            () ->
-                Stream.concat(record.scenarios(), added.stream().map(it -> it.calls().scenario())),
+            this::scenarios,
             () -> new NewRows(library, trial, variation, suite.with(SuiteText.EMPTY), team));
     if (stored.isEmpty()) {
       onDelivery = offers::take;
@@ -223,7 +227,8 @@ final class LibraryRun {
                             .sum()))
             .sum(),
         mutants,
-        installed);
+        installed,
+        LibraryReport.Internal.NONE);
   }
 
   /**
@@ -268,7 +273,7 @@ final class LibraryRun {
             .run(
                 seeds.slotsOf(wanted),
                 record.scenarios(),
-                changed.and(_ -> context.options().existing().isEmpty()),
+                changed.and(_ -> context.options().existing().isEmpty() && !library.isInternal()),
                 millis);
     credit.unseen().addAll(left.unseen());
     credit.kills().add(left.kills());
@@ -276,6 +281,9 @@ final class LibraryRun {
       mutants = new LibraryReport.Mutants(left.mutants(), left.kills().killed().size(), 0);
     }
     memory.remember(left.first());
+    if (library.isInternal()) {
+      return;
+    }
     LibraryLosses losses = new LibraryLosses(seeds, left.first(), covered());
     blockingType = losses.blockingType();
     // The record does not say which calls of older tests succeed.
@@ -493,14 +501,15 @@ final class LibraryRun {
                     scenarios.add(
                         List.of(it.fixtureSize(), LibraryRecord.keyOf(source.scenarioOf(it)))))
             .toList();
-    faults.addAll(found.faults());
+    // An internal function may rely on checks that its callers make.
+    faults.addAll(library.isInternal() ? List.of() : found.faults());
     SuitePolicy.reportUnpolished(found.rows().unpolished(), context.user()::note);
     if (rows.isEmpty()) {
       return;
     }
     NewRows fresh = new NewRows(library, trial, variation, suite, team);
     NewRows.Delivery delivery =
-        fresh.deliver(NewRows.print(source, rows, suite.text(), false, library.checksLeaks()));
+        fresh.deliver(NewRows.print(source, rows, suite.text(), false, library));
     LibraryTrial.Result tried = delivery.tried();
     // A committed test may be the cause. It stays, and its build confines it.
     List<RefusedCall> refused =

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -20,9 +19,15 @@ import org.farkas.model.SwitchInfo;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
-/** What the search of a library starts from. */
+/**
+ * What the search of a library starts from.
+ *
+ * @param covered what other suites cover, so that it needs no test
+ * @param rows those of other suites
+ */
 @NullMarked
-record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
+record LibrarySeeds(
+    OpenLibrary library, ProjectTexts texts, List<Measurement> covered, List<Scenario> rows) {
   private static final int MAX_WORD = 24;
   private static final int MAX_SAMPLES = 5_000;
 
@@ -31,10 +36,25 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
 
   private static final long MILLIS_PER_MUTANT = 10;
 
-  /** The slots of some functions, without those that the project's own tests cover. */
+  /** Only the project's own tests come before this search. */
+  LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
+    this(
+        library,
+        texts,
+        library.context.of(library.own.getFirst().source()).existing().stream().toList(),
+        List.of());
+  }
+
+  /** The same after another suite. */
+  LibrarySeeds after(Measurement measured, List<Scenario> scenarios) {
+    return new LibrarySeeds(
+        library, texts, Stream.concat(covered.stream(), Stream.of(measured)).toList(), scenarios);
+  }
+
+  /** The slots of some functions, without those that other suites cover. */
   BitSet slotsOf(Predicate<String> functions) {
     BitSet all = new BitSet();
-    Optional<Measurement> existing = library.context.of(library.own.getFirst().source()).existing();
+
     library
         .marks()
         .forEach(
@@ -51,7 +71,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
                               .filter(it -> functions.test(names.apply(it.function())))
                               .map(SwitchInfo::id)
                               .collect(Collectors.toSet()));
-              existing.ifPresent(
+              covered.forEach(
                   it ->
                       it.of(file.model())
                           .tests()
@@ -119,9 +139,11 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
             own.numbers,
             library.examples().members,
             own::membersOf),
-        Stream.concat(
+        Stream.of(
                 stored,
+                rows.stream(),
                 library.callOrders().map(it -> LibraryCalls.scenario(it, new LinkedHashMap<>())))
+            .flatMap(it -> it)
             .toList(),
         surroundings(),
         false);

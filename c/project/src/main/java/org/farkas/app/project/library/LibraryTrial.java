@@ -142,14 +142,13 @@ final class LibraryTrial {
       CommittedSuite.Outcome outcome =
           new Draft(
                   text,
-                  suite
-                      .build()
-                      .withObjects(
-                          instrumented
-                              ? library.program().meter(left.words()::contains)
-                              : Stream.concat(plainObjects.stream(), reporting.stream()).toList(),
-                          instrumented)
-                      .withPartFlags(instrumented ? library.flagsBesideMarks() : List.of()),
+                  instrumented
+                      ? library.measuring(suite.build(), left.words())
+                      : suite
+                          .build()
+                          .withObjects(
+                              Stream.concat(plainObjects.stream(), reporting.stream()).toList(),
+                              false),
                   suite.others())
               .run(
                   context.layout(),

@@ -67,19 +67,20 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
                   texts));
         }
       } else {
-        CppLibrary old =
-            new CppLibrary(unit + "_cpp", was, List.of(), PLAIN, _ -> true, texts, before);
+        CppLibrary old = new CppLibrary(unit + "_cpp", was, choices(_ -> true), texts, before);
         List<LibraryFile> now = groups(after, language, request, old.endSlot()).get(target);
         if (now != null) {
           all.add(
               new LibraryVersions(
-                  old,
-                  new CppLibrary(old.unit, now, List.of(), PLAIN, callsOf(old), texts, after),
-                  texts));
+                  old, new CppLibrary(old.unit, now, choices(callsOf(old)), texts, after), texts));
         }
       }
     }
     return all.stream().filter(LibraryVersions::haveEqualSurroundings).toList();
+  }
+
+  private static CppLibrary.Choices choices(Predicate<CppInterface.Call> wanted) {
+    return new CppLibrary.Choices(Optional.empty(), List.of(), PLAIN, wanted);
   }
 
   /** The outside functions that only one version calls. Their stubs would invent a difference. */

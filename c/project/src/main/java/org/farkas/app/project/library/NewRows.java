@@ -58,7 +58,7 @@ final class NewRows {
       List<Row> rows,
       SuiteText suite,
       boolean isInstalled,
-      boolean checksLeaks) {
+      OpenLibrary library) {
     Set<String> words = suite.words();
     Set<String> codes = suite.support().map(suite::stampOf).collect(Collectors.toSet());
     return RowPrinter.print(
@@ -66,7 +66,9 @@ final class NewRows {
         rows,
         new RowPrinter.Target(
             isInstalled,
-            checksLeaks,
+            !isInstalled && library.checksLeaks(),
+            // Results name a test without its suite.
+            library.isInternal() ? "internal_" : "",
             it -> !isInstalled && words.contains(it),
             it -> words.contains(it.name()) && !codes.containsAll(stampsOf(it))));
   }

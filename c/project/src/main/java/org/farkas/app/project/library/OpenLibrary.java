@@ -78,6 +78,21 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   /** The functions of the interface that need tests, even without a decision. */
   abstract Stream<String> functions();
 
+  /** The public functions without an operation, with the reason. */
+  Map<String, String> uncallable() {
+    return api().uncallable();
+  }
+
+  /** Whether its suite includes some sources, and calls their internal code. */
+  final boolean isInternal() {
+    return !includedSources().isEmpty();
+  }
+
+  /** The sources that its suite includes for their internal code, from the root. */
+  List<Path> includedSources() {
+    return List.of();
+  }
+
   /** The faults that the user lets its tests pass. Their files are named from the root. */
   List<FaultSite> tolerated() {
     return List.of();
@@ -164,6 +179,11 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
 
   /** What a program needs to print its slots, beside an object that calls the library. */
   abstract List<String> meter() throws IOException;
+
+  /** The build of its suite that prints slots. The suite has only the stubs among some words. */
+  SuiteBuild measuring(SuiteBuild build, Set<String> words) {
+    return build.withObjects(program().meter(words::contains), true);
+  }
 
   /** Builds the programs of {@link #printPlain} in the tests folder. */
   abstract SuiteCompiler plainCompiler();

@@ -114,7 +114,7 @@ final class RowFitting {
         count -> {
           List<Row> taken = rows.subList(0, count);
           return NewRows.print(
-                  offer.source(), others.isEmpty() ? taken : others, suite, true, false)
+                  offer.source(), others.isEmpty() ? taken : others, suite, true, library)
               .map(
                   it ->
                       Optional.of(

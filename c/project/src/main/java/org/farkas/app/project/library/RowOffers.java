@@ -109,8 +109,7 @@ final class RowOffers implements RowInstaller.Source {
             seeds.request(slots, mutants.unreached(), functions, stored.get(), time));
     List<Row> rows = isWhole ? found.rows().worthy() : found.rows().readable();
     RowSheet sheet =
-        NewRows.print(
-            found.source(), installable(rows), SuiteText.EMPTY, false, library.checksLeaks());
+        NewRows.print(found.source(), installable(rows), SuiteText.EMPTY, false, library);
     return offer(
         found, rows, sheet.tables().isEmpty() ? sheet : trial.get().deliver(sheet).sheet(), false);
   }

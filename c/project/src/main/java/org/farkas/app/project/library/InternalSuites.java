@@ -1,0 +1,214 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.farkas.app.project.existing.HeaderHosts;
+import org.farkas.app.project.module.LibraryCredit;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.app.run.StoredLibrary;
+import org.farkas.base.Budget;
+import org.farkas.base.SourceSpan;
+import org.farkas.criteria.Ledger;
+import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.report.LibraryReport;
+import org.farkas.source.language.Language;
+import org.farkas.testcase.scenario.Scenario;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The suites that call the internal functions and classes of a C++ library, for the targets that
+ * its public calls leave. Each includes one batch of sources, and is linked with the others.
+ */
+@NullMarked
+final class InternalSuites {
+  /** Fewer targets are not worth the builds of a suite. The solvers take them. */
+  private static final int LEAST_TARGETS = 10;
+
+  /** The longest time of a search. It ends earlier if it stalls. */
+  private static final long MOST_MILLIS = 60_000;
+
+  private static final long LEAST_MILLIS = 4_000;
+
+  private final CppLibrary library;
+  private final LibraryContext context;
+  private final List<Scenario> rows;
+  private final boolean addsSuites;
+  private final ProjectTexts texts;
+  private final LibraryCredit credit;
+
+  /** The sources and headers that a suite of this run has had. */
+  private final Set<Path> opened = new HashSet<>();
+
+  /** Takes the library after its public suite has run, and the rows of that suite. */
+  InternalSuites(
+      CppLibrary library,
+      List<Scenario> rows,
+      boolean addsSuites,
+      ProjectTexts texts,
+      LibraryCredit credit) {
+    this.library = library;
+    this.context = library.context;
+    this.rows = rows;
+    this.addsSuites = addsSuites && context.sources().isTree();
+    this.texts = texts;
+    this.credit = credit;
+  }
+
+  /** The name of a new suite, without its number. */
+  String stem() {
+    return library.unit.replaceFirst("_library\\d*$", "_internal_library");
+  }
+
+  boolean owns(StoredLibrary stored) {
+    return !includedBy(stored).isEmpty();
+  }
+
+  private List<ModuleSource> includedBy(StoredLibrary stored) {
+    List<String> names =
+        stored.includedSources().stream().map(it -> HeaderHosts.portable(it.toString())).toList();
+    return library.own.stream()
+        .flatMap(it -> it.sources().stream())
+        .filter(it -> names.contains(HeaderHosts.portable(it.file().toString())))
+        .toList();
+  }
+
+  /** Runs a committed suite, and adds rows for the functions that have changed. */
+  LibraryReport judge(StoredLibrary stored) {
+    return context.run(it -> run(stored.unit(), it, Optional.of(stored)), includedBy(stored));
+  }
+
+  /** Searches a batch for a new suite. */
+  LibraryReport add(String unit, LibraryFile batch) {
+    return context.run(it -> run(unit, it, Optional.empty()), batch.sources());
+  }
+
+  /** The batch with the most open targets in internal code, if these are worth their time. */
+  Optional<LibraryFile> next() {
+    if (!addsSuites
+        || context.whole().cancelled()
+        || availableMillis() < library.buildMillis() + LEAST_MILLIS) {
+      return Optional.empty();
+    }
+    return library.own.stream()
+        .filter(it -> it.language() == Language.CPP && !it.hasMain())
+        .filter(it -> it.sources().stream().noneMatch(source -> opened.contains(pathOf(source))))
+        .map(
+            it ->
+                Map.entry(
+                    it,
+                    it.measured()
+                        .map(text -> openTargets(text.model(), isNewInternal()))
+                        .orElse(0)))
+        .filter(it -> it.getValue() >= LEAST_TARGETS)
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
+  }
+
+  private long availableMillis() {
+    return context.hasDeadline()
+        ? context.remainingMillis()
+            - (long) ((1 - Libraries.CPP_SHARE) * context.options().totalMillis().orElseThrow())
+        : Long.MAX_VALUE;
+  }
+
+  private Path pathOf(ModuleSource source) {
+    return context.root().resolve(source.file());
+  }
+
+  /** The private methods of a public class are no nearer to a suite that includes their file. */
+  private Predicate<MeasuredSource.Definition> isNewInternal() {
+    Set<String> known = new HashSet<>(library.api().cpp().orElseThrow().offered());
+    Set<String> classes =
+        library.api().cpp().orElseThrow().classes().keySet().stream()
+            .map(it -> it.replaceFirst("<.*", ""))
+            .collect(Collectors.toSet());
+    return it ->
+        !opened.contains(Path.of(it.where().file()))
+            && !known.contains(it.qualifiedName())
+            && !classes.contains(it.qualifiedName().replaceFirst("::[^:]*$", ""));
+  }
+
+  private int openTargets(MeasuredSource.Model model, Predicate<MeasuredSource.Definition> counts) {
+    Set<String> functions =
+        model.functions().stream()
+            .filter(counts)
+            .map(MeasuredSource.Definition::name)
+            .collect(Collectors.toSet());
+    Ledger gap =
+        Ledger.of(model, library.options.criterion(), functions)
+            .without(credit.coverage().of(model));
+    return gap.items().size() + gap.pairs().size();
+  }
+
+  /** Several objects have the functions of a header, which count once. */
+  private int openTargets() {
+    Set<SourceSpan> seen = new HashSet<>();
+    return library
+        .marks()
+        .mapToInt(it -> openTargets(it.model(), function -> seen.add(function.where())))
+        .sum();
+  }
+
+  private LibraryReport run(
+      String unit, List<ModuleSource> included, Optional<StoredLibrary> stored) throws IOException {
+    List<Path> paths = included.stream().map(this::pathOf).toList();
+    opened.addAll(paths);
+    List<LibraryFile> files = filesAround(included);
+    opened.addAll(files.getFirst().headers());
+    Budget time = context.time(Math.min(availableMillis(), MOST_MILLIS + library.buildMillis()));
+    int before = openTargets();
+    CppLibrary inner =
+        new CppLibrary(
+            unit,
+            files,
+            new CppLibrary.Choices(
+                Optional.of(library.exposed.after(paths)),
+                library.choices.fixtures(),
+                stored.map(it -> it.build().framework()).or(library.choices::storedFramework),
+                _ -> true),
+            texts,
+            context);
+    LibraryReport report =
+        new LibraryRun(inner, stored, 1)
+            .run(
+                new LibrarySeeds(inner, texts).after(credit.coverage(), rows),
+                () -> Libraries.searchMillis(inner, LEAST_MILLIS, time),
+                credit,
+                /* installs= */ false);
+    return report.with(
+        new LibraryReport.Internal(
+            included.stream().map(it -> it.file().toString()).toList(), before - openTargets()));
+  }
+
+  /**
+   * The files of the library, with the included sources first. If the batches have changed since a
+   * suite was written, those that it includes in part are compiled again in two.
+   */
+  private List<LibraryFile> filesAround(List<ModuleSource> included) {
+    List<LibraryFile> all = new ArrayList<>();
+    int nextSlot = LibraryFile.endSlot(library.own);
+    for (LibraryFile each : library.own) {
+      Map<Boolean, List<ModuleSource>> parts =
+          each.sources().stream().collect(Collectors.groupingBy(included::contains));
+      if (parts.size() == 1) {
+        all.add(each);
+        continue;
+      }
+      for (List<ModuleSource> part : parts.values()) {
+        all.addAll(new LibraryCompiler(context, Optional.empty()).all(part, nextSlot));
+        nextSlot = Math.max(nextSlot, LibraryFile.endSlot(all));
+      }
+    }
+    all.sort(Comparator.comparing(it -> !included.contains(it.source())));
+    return all;
+  }
+}
