@@ -141,6 +141,7 @@ final class EngineInput {
     return new EngineProtocol.Operation(
         it.purpose(),
         it.isTested() && it.isUsualForm() && request.needsTest().test(it.name()),
+        request.favoured().test(it.name()),
         it.setsUp(),
         it.isVariadic(),
         it.furtherCount(),

@@ -92,11 +92,13 @@ final class EngineProtocol {
    * What a step can call.
    *
    * @param wanted whether it needs tests that show each of its outputs
+   * @param favoured whether scenarios that call it get more work
    * @param further how many of its arguments are variable ones
    */
   record Operation(
       ApiOperation.Purpose purpose,
       boolean wanted,
+      boolean favoured,
       boolean setsUp,
       boolean variadic,
       int further,

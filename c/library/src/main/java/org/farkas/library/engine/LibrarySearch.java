@@ -142,6 +142,7 @@ public final class LibrarySearch {
    * @param wanted the slots that need tests
    * @param mutants those that need tests
    * @param needsTest whether a function needs tests that show each of its outputs
+   * @param favoured whether scenarios that call a function get more work
    * @param mayBeInView whether views may call a function
    * @param seeds may lack arguments, and the calls that make their objects
    */
@@ -151,6 +152,7 @@ public final class LibrarySearch {
       BitSet wanted,
       BitSet mutants,
       Predicate<String> needsTest,
+      Predicate<String> favoured,
       Predicate<String> mayBeInView,
       Material material,
       List<Scenario> seeds,
@@ -163,6 +165,7 @@ public final class LibrarySearch {
           wanted,
           mutants,
           needsTest,
+          favoured,
           mayBeInView,
           material,
           seeds,
@@ -178,6 +181,7 @@ public final class LibrarySearch {
           wanted,
           mutants,
           needsTest,
+          favoured,
           functions.negate(),
           material,
           seeds,
@@ -193,6 +197,7 @@ public final class LibrarySearch {
           changed,
           mutants,
           needsTest,
+          favoured,
           mayBeInView,
           material,
           seeds,

@@ -23,7 +23,7 @@ public final class MarkedPreamble {
    * The flags that put the marked text and its macros before a suite, and that empty the files.
    *
    * @param files the project's files in that text
-   * @param flags with which clang reads the original files
+   * @param flags with which the suite would read them
    */
   public static List<String> flags(
       MeasuredSource source,
@@ -41,10 +41,7 @@ public final class MarkedPreamble {
     Path text =
         Files.writeString(
             scratch.resolve("marked.hpp"),
-            "#undef linux\n#undef unix\n"
-                + marked.text(source)
-                + "\n"
-                + Files.readString(macros, StandardCharsets.ISO_8859_1),
+            marked.text(source) + "\n" + Files.readString(macros, StandardCharsets.ISO_8859_1),
             StandardCharsets.ISO_8859_1);
     Path empty = Files.createFile(scratch.resolve("empty.h"));
     List<String> all =

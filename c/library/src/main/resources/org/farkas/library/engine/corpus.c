@@ -46,7 +46,7 @@ enum {
   RECENT_ENTRIES = 30,
   /* Work counts so many times for an entry that holds no goal, or injects a failure. */
   MINOR_ENTRY_FACTOR = 4,
-  CHANGE_FACTOR = 8, /* An entry that reaches changed code gets so many times the work. */
+  FAVOUR_FACTOR = 8, /* A favoured entry gets so many times the work. */
   MAX_REFUSALS = 16, /* Each refusal up to this number halves the chance of another try. */
   TRIM_PICKS = 20, /* Trimming a new entry may take the work of so many picks. */
 };
@@ -133,8 +133,8 @@ struct entry *pick_entry(void) {
     long spent = (each->spent + WORK_PER_PICK)
                  * (each->owned_goals > 0 || each->faults ? 1 : MINOR_ENTRY_FACTOR)
                  * (each->cost >= FAILURE_COST ? MINOR_ENTRY_FACTOR : 1);
-    if (each->reaches_change) {
-      spent /= CHANGE_FACTOR;
+    if (each->is_favoured) {
+      spent /= FAVOUR_FACTOR;
     }
     found++;
     if (spent < least) {
@@ -166,13 +166,16 @@ static int store(struct scenario *scenario, int cost) {
   entry->goal_count = run.touched_count;
   entry->goals = memcpy(share(run.touched_count * sizeof(int)), feedback.touched,
                         run.touched_count * sizeof(int));
+  for (int i = 0; i < scenario->count; i++) {
+    entry->is_favoured |= operation_of(&scenario->steps[i])->favoured;
+  }
   for (int i = 0; i < run.touched_count + corpus.needed_count; i++) {
     int feature = i < run.touched_count ? feature_of(feedback.touched[i])
                                         : corpus.needed[i - run.touched_count];
     int goal = feature / BUCKETS;
     struct entry *holder = corpus.holders[feature];
     struct entry *best = corpus.cheapest[goal];
-    entry->reaches_change |= settings.compares && goal < library.slot_count && library.wanted[goal];
+    entry->is_favoured |= settings.compares && goal < library.slot_count && library.wanted[goal];
     if (!holder || cost < holder->cost) {
       if (holder) {
         holder->owned--;

@@ -134,6 +134,7 @@ static void read_parameter(struct parameter *parameter, const struct json *json)
 static void read_operation(struct operation *operation, const struct json *json) {
   operation->purpose = READ_ENUM(json, "purpose", purpose_names);
   operation->wanted = json_flag(json, "wanted");
+  operation->favoured = json_flag(json, "favoured");
   operation->sets_up = json_flag(json, "setsUp");
   operation->is_variadic = json_flag(json, "variadic");
   operation->further_count = json_number(json, "further");

@@ -121,6 +121,7 @@ struct statuses {
 struct operation {
   int purpose;
   int wanted;
+  int favoured; /* Scenarios that call it get more work. */
   int sets_up;
   int is_variadic;
   int further_count; /* So many of its arguments are variable ones. */

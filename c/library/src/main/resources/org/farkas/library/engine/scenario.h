@@ -48,7 +48,7 @@ struct entry {
   int count;
   int goal_count;
   int faults;
-  int reaches_change;
+  int is_favoured; /* It reaches changed code, or calls a favoured operation. */
   int is_printed;
   /* It is the cheapest for this many features and goals. */
   int owned;

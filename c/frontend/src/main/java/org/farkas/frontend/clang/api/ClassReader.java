@@ -181,6 +181,8 @@ final class ClassReader {
   /** See {@link CppInterface.Type#hides}. */
   Set<String> hides(CXType type) {
     Set<String> names = new HashSet<>();
+    // The compiler declares it for each class.
+    lineage(type).forEach(owner -> names.add(ValueReader.spelled(owner) + "::operator="));
     lineage(type)
         .forEach(
             owner ->

@@ -238,12 +238,8 @@ final class CppLibrary extends OpenLibrary {
         source.get(),
         thunks.object().marked().orElseThrow(),
         included,
-        Stream.concat(checkedFlags().stream(), flagsBesideMarks().stream()).toList(),
+        Stream.concat(flagsOfCalls().stream(), flagsBesideMarks().stream()).toList(),
         context.newFolder());
-  }
-
-  private List<String> checkedFlags() {
-    return forTests(LibraryFile.checkedFlags(own.getFirst().source(), context));
   }
 
   private ParsedHeaders.Callers callers(ProjectTexts texts) {
@@ -266,7 +262,7 @@ final class CppLibrary extends OpenLibrary {
             Files.writeString(
                 context.newFolder().resolve("headers.cpp"), headers.preamble(it -> it)),
             Language.CPP,
-            checkedFlags(),
+            forTests(LibraryFile.checkedFlags(own.getFirst().source(), context)),
             options.criterion().onRequest(),
             context.sources().measured(),
             false,

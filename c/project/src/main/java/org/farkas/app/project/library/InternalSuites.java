@@ -19,6 +19,8 @@ import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Ledger;
 import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.frontend.clang.api.CppInterface;
+import org.farkas.model.Decision;
 import org.farkas.report.LibraryReport;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
@@ -38,10 +40,17 @@ final class InternalSuites {
 
   private static final long LEAST_MILLIS = 4_000;
 
+  /** Of the library's time, beside that of the builds. */
+  private static final double RESERVED_SHARE = 0.1;
+
+  /** The internal decisions for each other one that are worth this time. */
+  private static final double LEAST_INTERNAL_SHARE = 0.25;
+
   private final CppLibrary library;
   private final LibraryContext context;
   private final List<Scenario> rows;
   private final boolean addsSuites;
+  private final Predicate<String> isInternal;
   private final ProjectTexts texts;
   private final LibraryCredit credit;
 
@@ -58,9 +67,47 @@ final class InternalSuites {
     this.library = library;
     this.context = library.context;
     this.rows = rows;
+    this.isInternal = isInternal(library);
     this.addsSuites = addsSuites && context.sources().isTree();
     this.texts = texts;
     this.credit = credit;
+  }
+
+  /**
+   * The time that the search of public calls leaves. It leaves none if little of the code is
+   * internal, or if the builds would take much of its own time.
+   */
+  static long reserveMillis(OpenLibrary library, Budget time) {
+    if (!(library instanceof CppLibrary cpp) || !library.context.hasDeadline()) {
+      return 0;
+    }
+    Predicate<String> isInternal = isInternal(cpp);
+    Map<Boolean, Long> decisions =
+        library
+            .marks()
+            .flatMap(
+                file ->
+                    file.model().decisions().stream()
+                        .map(Decision::function)
+                        .map(file.qualifiedNames()))
+            .collect(Collectors.partitioningBy(isInternal, Collectors.counting()));
+    long reserve = cpp.buildMillis() + (long) (RESERVED_SHARE * time.remainingMillis());
+    return decisions.getOrDefault(true, 0L)
+                >= LEAST_INTERNAL_SHARE * decisions.getOrDefault(false, 0L)
+            && 3 * reserve <= time.remainingMillis()
+        ? reserve
+        : 0;
+  }
+
+  /** The private methods of a public class are no nearer to a suite that includes their file. */
+  private static Predicate<String> isInternal(CppLibrary library) {
+    CppInterface declared = library.api().cpp().orElseThrow();
+    Set<String> classes =
+        declared.classes().keySet().stream()
+            .map(it -> it.replaceFirst("<.*", ""))
+            .collect(Collectors.toSet());
+    return it ->
+        !declared.offered().contains(it) && !classes.contains(it.replaceFirst("::[^:]*$", ""));
   }
 
   /** The name of a new suite, without its number. */
@@ -106,7 +153,7 @@ final class InternalSuites {
                 Map.entry(
                     it,
                     it.measured()
-                        .map(text -> openTargets(text.model(), isNewInternal()))
+                        .map(text -> openTargets(text.model(), this::isNewInternal))
                         .orElse(0)))
         .filter(it -> it.getValue() >= LEAST_TARGETS)
         .max(Map.Entry.comparingByValue())
@@ -124,17 +171,9 @@ final class InternalSuites {
     return context.root().resolve(source.file());
   }
 
-  /** The private methods of a public class are no nearer to a suite that includes their file. */
-  private Predicate<MeasuredSource.Definition> isNewInternal() {
-    Set<String> known = new HashSet<>(library.api().cpp().orElseThrow().offered());
-    Set<String> classes =
-        library.api().cpp().orElseThrow().classes().keySet().stream()
-            .map(it -> it.replaceFirst("<.*", ""))
-            .collect(Collectors.toSet());
-    return it ->
-        !opened.contains(Path.of(it.where().file()))
-            && !known.contains(it.qualifiedName())
-            && !classes.contains(it.qualifiedName().replaceFirst("::[^:]*$", ""));
+  private boolean isNewInternal(MeasuredSource.Definition function) {
+    return !opened.contains(Path.of(function.where().file()))
+        && isInternal.test(function.qualifiedName());
   }
 
   private int openTargets(MeasuredSource.Model model, Predicate<MeasuredSource.Definition> counts) {
@@ -180,7 +219,7 @@ final class InternalSuites {
     LibraryReport report =
         new LibraryRun(inner, stored, 1)
             .run(
-                new LibrarySeeds(inner, texts).after(credit.coverage(), rows),
+                new LibrarySeeds(inner, texts).after(credit.coverage(), rows, isInternal),
                 () -> Libraries.searchMillis(inner, LEAST_MILLIS, time),
                 credit,
                 /* installs= */ false);

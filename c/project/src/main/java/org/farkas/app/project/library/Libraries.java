@@ -391,7 +391,9 @@ public final class Libraries {
                         it ->
                             run.run(
                                 new LibrarySeeds(it, texts),
-                                () -> searchMillis(it, millis, share),
+                                () ->
+                                    searchMillis(it, millis, share)
+                                        - InternalSuites.reserveMillis(it, share),
                                 result.credit,
                                 wishes.installs()
                                     && !files.isProgram

@@ -3,8 +3,10 @@ package org.farkas.app.project.library;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.library.text.LibraryCalls;
 import org.farkas.model.Decision;
@@ -24,10 +27,15 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param covered what other suites cover, so that it needs no test
  * @param rows those of other suites
+ * @param favoured whether calls of a function get more of the search
  */
 @NullMarked
 record LibrarySeeds(
-    OpenLibrary library, ProjectTexts texts, List<Measurement> covered, List<Scenario> rows) {
+    OpenLibrary library,
+    ProjectTexts texts,
+    List<Measurement> covered,
+    List<Scenario> rows,
+    Predicate<String> favoured) {
   private static final int MAX_WORD = 24;
   private static final int MAX_SAMPLES = 5_000;
 
@@ -42,13 +50,37 @@ record LibrarySeeds(
         library,
         texts,
         library.context.of(library.own.getFirst().source()).existing().stream().toList(),
-        List.of());
+        List.of(),
+        _ -> false);
   }
 
-  /** The same after another suite. */
-  LibrarySeeds after(Measurement measured, List<Scenario> scenarios) {
-    return new LibrarySeeds(
-        library, texts, Stream.concat(covered.stream(), Stream.of(measured)).toList(), scenarios);
+  /** The same after another suite. Of some functions, those with open slots are favoured. */
+  LibrarySeeds after(Measurement measured, List<Scenario> scenarios, Predicate<String> functions) {
+    List<Measurement> all = Stream.concat(covered.stream(), Stream.of(measured)).toList();
+    BitSet open = new LibrarySeeds(library, texts, all, scenarios, functions).slotsOf(functions);
+    Set<String> names = new HashSet<>();
+    library
+        .marks()
+        .forEach(
+            file ->
+                file.model().functions().stream()
+                    .filter(it -> slotsOf(file, it.name()::equals).intersects(file.own(open)))
+                    .forEach(it -> names.add(it.qualifiedName())));
+    return new LibrarySeeds(library, texts, all, scenarios, names::contains);
+  }
+
+  /** Takes the names of functions in the model, and counts from the file's first slot. */
+  private static BitSet slotsOf(LibraryObject.Marked file, Predicate<String> functions) {
+    return file.marks()
+        .slotsOf(
+            file.model().decisions().stream()
+                .filter(it -> functions.test(it.function()))
+                .map(Decision::id)
+                .collect(Collectors.toSet()),
+            file.model().switches().stream()
+                .filter(it -> functions.test(it.function()))
+                .map(SwitchInfo::id)
+                .collect(Collectors.toSet()));
   }
 
   /** The slots of some functions, without those that other suites cover. */
@@ -60,17 +92,7 @@ record LibrarySeeds(
         .forEach(
             file -> {
               UnaryOperator<String> names = file.qualifiedNames();
-              BitSet own =
-                  file.marks()
-                      .slotsOf(
-                          file.model().decisions().stream()
-                              .filter(it -> functions.test(names.apply(it.function())))
-                              .map(Decision::id)
-                              .collect(Collectors.toSet()),
-                          file.model().switches().stream()
-                              .filter(it -> functions.test(names.apply(it.function())))
-                              .map(SwitchInfo::id)
-                              .collect(Collectors.toSet()));
+              BitSet own = slotsOf(file, it -> functions.test(names.apply(it)));
               covered.forEach(
                   it ->
                       it.of(file.model())
@@ -120,6 +142,7 @@ record LibrarySeeds(
         wanted,
         mutants,
         needsTest,
+        favoured,
         _ -> true,
         new LibrarySearch.Material(
             Stream.concat(own.strings.stream(), library.examples().strings.stream())
