@@ -17,7 +17,6 @@ import org.farkas.harness.script.Thunk;
 import org.farkas.source.CType;
 import org.farkas.source.CppCall;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +40,6 @@ final class ScriptFrame {
 
   /** The id of the call that an error would cost; empty for the whole script. */
   private String blamed = "";
-
-  /** The row that may count the repetitions of the current call; negative if there is none. */
-  private int counter = -1;
 
   ScriptFrame(FileHarness harness, FunctionInfo function) {
     this.harness = harness;
@@ -88,29 +84,12 @@ final class ScriptFrame {
     add(new Action.Choose(selector, List.of(beyond), List.of()));
   }
 
-  CType typeOf(int input) {
-    return function.type().parameters().get(input);
-  }
-
   Operand id(int id) {
     return routine.id(id);
   }
 
   Operand.Parameter parameter(int input) {
     return routine.use(new Operand.Parameter(Script.FIRST_INPUT + input, 0), inputs.get(input));
-  }
-
-  /** The current element of an input that is a row of a {@link CallHistory}. */
-  Operand.Element element(int row) {
-    CType type = CallHistory.elements(typeOf(row)).orElseThrow().element();
-    return new Operand.Element(
-        parameter(row), Passing.of(type), (int) type.sizeBytes(), row == counter);
-  }
-
-  void counting(int row, Runnable writer) {
-    counter = row;
-    writer.run();
-    counter = -1;
   }
 
   /** The slot of a name. It holds null until it is assigned. */
@@ -194,15 +173,14 @@ final class ScriptFrame {
     return text(number, Passing.INT, "int");
   }
 
-  /** The text for an input, or for its current element if it is a row. */
+  /** The text for an input. */
   String input(int index) {
-    Optional<CType> element = CallHistory.elements(typeOf(index)).map(CType.Array::element);
-    Passing passing = element.map(Passing::of).orElse(inputs.get(index));
+    Passing passing = inputs.get(index);
     return text(
-        element.isPresent() ? element(index) : parameter(index),
+        parameter(index),
         passing,
         passing.bytes() == 0
-            ? FileHarness.abi(element.orElse(typeOf(index))) + " &"
+            ? FileHarness.abi(function.type().parameters().get(index)) + " &"
             : passing.spelling());
   }
 

@@ -14,7 +14,6 @@ import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
-import org.farkas.source.cpp.CallHistory;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the actions that build the arguments of a call, in the order of an emitted test. */
@@ -135,9 +134,7 @@ record SetUp(
     }
     for (Step step : recipe.preparation()) {
       if (needsStatements(step)) {
-        history(step)
-            .ifPresentOrElse(
-                HistoryLoops::buildArguments, () -> choose(step, false, this::buildArguments));
+        choose(step, false, this::buildArguments);
       }
     }
     Optional<ObjectLifetimes.Storage> storage = lifetimes.reserve(object, recipe);
@@ -158,14 +155,8 @@ record SetUp(
           () -> CallExpressions.typed(recipe.type(), expressions.self(object.id())));
     }
     for (Step step : recipe.preparation()) {
-      history(step)
-          .ifPresentOrElse(HistoryLoops::makeCalls, () -> choose(step, false, this::prepare));
+      choose(step, false, this::prepare);
     }
-  }
-
-  private Optional<HistoryLoops> history(Step step) {
-    return CallHistory.of(step, frame::typeOf)
-        .map(history -> new HistoryLoops(this, frame, history));
   }
 
   /** Notes the {@link CppEntry#STEP} of the call that follows. */
@@ -182,12 +173,12 @@ record SetUp(
   }
 
   /** The member of the entry's result that gets the value of a preparing call. */
-  Optional<String> resultOf(CppCall call) {
+  private Optional<String> resultOf(CppCall call) {
     return Optional.ofNullable(entry.earlier().get(call.id())).map(CppEntry.View::member);
   }
 
   /** The expression for a call that prepares an object. It has a value if tests compare one. */
-  String preparation(CppCall call) {
+  private String preparation(CppCall call) {
     String type = resultOf(call).map(it -> FileHarness.abi(frame.member(it).type())).orElse("void");
     return "(" + type + ")(" + expressions.text(call) + ")";
   }

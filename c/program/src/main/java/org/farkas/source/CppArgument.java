@@ -275,18 +275,34 @@ public sealed interface CppArgument {
    * At most one call.
    *
    * @param selector its value n chooses the n-th call, from 1
-   * @param usual whether the first call is made unless the selector is {@link #SKIP}
    */
-  record Step(int selector, List<CppCall> choices, boolean usual) {
+  record Step(int selector, List<CppCall> choices, Kind kind) {
     public static final int SKIP = 100;
 
+    /** What it is for. */
+    public enum Kind {
+      PLAIN,
+      /** Its first call is made unless the selector is {@link #SKIP}. */
+      USUAL,
+      /** Its call changes the finished object. Such steps come last. */
+      EARLIER
+    }
+
     public Step(int selector, List<CppCall> choices) {
-      this(selector, choices, false);
+      this(selector, choices, Kind.PLAIN);
+    }
+
+    public boolean usual() {
+      return kind == Kind.USUAL;
+    }
+
+    public boolean isEarlier() {
+      return kind == Kind.EARLIER;
     }
 
     /** The call that a value of the selector asks for. */
     public Optional<CppCall> chosen(long value) {
-      long number = selector < 0 || (usual && value != SKIP) ? 1 : value;
+      long number = selector < 0 || (usual() && value != SKIP) ? 1 : value;
       return number >= 1 && number <= choices.size()
           ? Optional.of(choices.get((int) number - 1))
           : Optional.empty();

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.tree.Expression;
 import org.jspecify.annotations.NullMarked;
 
@@ -36,7 +35,7 @@ public record CppEntry(
     Set<Integer> idle,
     Set<Integer> procedures,
     Effects effects) {
-  /** The member with the id of the last call that began, and its place in a {@link CallHistory}. */
+  /** The member with the id of the last call that began. */
   public static final String STEP = "step";
 
   /** The member with 0, or 1 + the index of the exception's type; other types follow the list. */

@@ -200,4 +200,12 @@ public record InputVector(
         .filter(slot -> slot.offsetBytes() == pointee.ownerOffset())
         .findFirst();
   }
+
+  /** The object of an entry's parameter. */
+  public InputObject parameter(int index) {
+    return layout.objects().stream()
+        .filter(each -> each.origin() instanceof InputObject.Parameter it && it.index() == index)
+        .findFirst()
+        .orElseThrow();
+  }
 }

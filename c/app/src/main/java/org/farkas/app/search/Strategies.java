@@ -14,7 +14,6 @@ import org.farkas.search.random.NumeralSearch;
 import org.farkas.search.random.RandomInputs;
 import org.farkas.search.spi.LateSearch;
 import org.farkas.search.spi.Search;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.bounded.PairSearch;
 import org.farkas.strategy.evolve.EvolveSearch;
@@ -26,6 +25,7 @@ import org.farkas.strategy.refine.InvariantSearch;
 import org.farkas.strategy.refine.RefineSearch;
 import org.farkas.strategy.rows.RowSearch;
 import org.farkas.systems.ArcSystem;
+import org.farkas.testcase.calls.EarlierCalls;
 
 /** The strategies by their names. */
 public final class Strategies {
@@ -114,12 +114,12 @@ public final class Strategies {
   }
 
   /**
-   * The bound on an object's history leaves a prover nothing to prove. For a huge function, a short
+   * The bound on an object's calls leaves a prover nothing to prove. For a huge function, a short
    * budget cannot pay for the proof and its check.
    */
   private static Search.Factory whereUseful(Search.Factory prover) {
     return (task, confirmer, statistics) ->
-        CallHistory.of(task.function()).isEmpty() && task.code().affordsProof(task.budget())
+        EarlierCalls.of(task.function()).isEmpty() && task.code().affordsProof(task.budget())
             ? prover.open(task, confirmer, statistics)
             : _ -> false;
   }

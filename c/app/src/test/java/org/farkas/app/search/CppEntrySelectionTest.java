@@ -14,9 +14,9 @@ import org.farkas.exec.machine.StaticImage;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.CppEntry;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.marks.MarkRequest;
+import org.farkas.testcase.calls.EarlierCalls;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.jspecify.annotations.NullMarked;
@@ -106,8 +106,7 @@ class CppEntrySelectionTest {
         .isEqualTo(shared(one, "Log_full"));
     for (String name : List.of("Log_empty", "Log_full")) {
       CppEntry entry = entry(all, name);
-      assertThat(
-              CallHistory.of(all.source().function(name).orElseThrow()).getFirst().step().choices())
+      assertThat(EarlierCalls.of(all.source().function(name).orElseThrow()).getFirst().choices())
           .filteredOn(call -> entry.omitted().contains(call.id()))
           .isNotEmpty()
           .allMatch(call -> call.callee().equals("mark") && call.arguments().size() == 2);

@@ -29,7 +29,8 @@ public final class CppSupport {
               "string",
               "type_traits",
               "typeinfo",
-              "utility")
+              "utility",
+              "vector")
           .map("#include <%s>\n"::formatted)
           .collect(Collectors.joining());
 

@@ -52,6 +52,7 @@ static const struct layout layouts[VARIATIONS] = {
 };
 
 struct effect effects[MAX_STEPS];
+struct late_throw late_throw;
 EXPORTED int farkas_used_stub;
 
 /* The fakes log their calls only while this is set. */
@@ -117,6 +118,7 @@ static int call_thunk(struct step *step, word *result) {
           step->arguments[k].mode == ITEM && items[k] != *(int64_t *)call.values[k].pointer;
     }
     if (farkas_extra.thrown && step->times > 1) {
+      late_throw = (struct late_throw){step->id, i};
       fail(UNUSABLE, 0);
     }
     if (observer.current) {

@@ -19,6 +19,14 @@ struct effect {
 /* Each step of the last run has its effect here. */
 extern struct effect effects[MAX_STEPS];
 
+/* A repeated call that has thrown. No row can show that, so its run has failed. */
+struct late_throw {
+  int id; /* This is the id of the step. */
+  int rounds; /* So many calls have returned before. */
+};
+
+extern struct late_throw late_throw;
+
 /* The stubs of the system set this, so that a row says whether it needs them. */
 extern int farkas_used_stub;
 

@@ -7,6 +7,7 @@
 #include "model.h"
 #include "mutator.h"
 #include "random.h"
+#include "run.h"
 #include "samples.h"
 #include "scenario.h"
 #include "shared.h"
@@ -61,6 +62,24 @@ static enum mutation choose_mutation(void) {
   return MUTATIONS - 1;
 }
 
+/* If a repeated call throws at last, as when a buffer is full, that call gets its own step. */
+static int consider_with_late_throw(struct scenario *scenario) {
+  late_throw.rounds = 0;
+  int gained = consider(scenario);
+  for (int at = 0; late_throw.rounds > 0 && at < scenario->count && scenario->count < MAX_BODY;
+       at++) {
+    if (scenario->steps[at].id == late_throw.id) {
+      struct step last;
+      copy_step(&last, &scenario->steps[at]);
+      last.times = 1;
+      scenario->steps[at].times = late_throw.rounds;
+      insert_step(scenario, at + 1, &last);
+      return gained + consider(scenario);
+    }
+  }
+  return gained;
+}
+
 /*
  * Considers a scenario, unless it has a long sample and must wait. Any other scenario also pays
  * if it only makes an entry simpler. Returns the number of new goals.
@@ -74,7 +93,7 @@ static int try_scenario(struct scenario *scenario) {
   }
   long work = worker.unshared_work;
   int stored = corpus.stored_count;
-  int gained = consider(scenario);
+  int gained = consider_with_late_throw(scenario);
   note_sample_work(is_long, worker.unshared_work - work,
                    is_long ? gained > 0 : corpus.stored_count > stored);
   return gained;

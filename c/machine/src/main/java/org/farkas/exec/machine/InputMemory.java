@@ -15,9 +15,7 @@ import org.farkas.exec.memory.ValueSlot;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.expr.eval.Evaluator;
 import org.farkas.model.Assumption;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.language.Language.Trait;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.BaseAddresses;
@@ -103,9 +101,6 @@ final class InputMemory {
     state.memory().zero(memory);
     new SymbolicCells(x).write(state, object.id(), memory, cells);
     new UnnamedBytes(x).write(state, object, memory, cells);
-    CallHistory.firstGiven(object.elementType())
-        .ifPresent(
-            first -> fixAsInModel(state, object, memory, cells.subList(first, cells.size())));
     if (object.sparse()) {
       state.memory().setLog(memory, AccessLog.of(memory, SparseInputs.largeBytes(object)));
     }
@@ -134,26 +129,6 @@ final class InputMemory {
       if (addresses.containsKey(cell.path())) {
         fixAddress(state, object, memory, cell, addresses.get(cell.path()), options);
       }
-    }
-  }
-
-  /** Makes cells constants with the values of the state's model. The entry has a bound for that. */
-  private void fixAsInModel(
-      State state, InputObject object, MemoryObject memory, List<ScalarCell> cells) {
-    Evaluator model = new Evaluator(state.model());
-    Map<Term, BigInteger> values = new IdentityHashMap<>();
-    Term fixed = x.terms.bool(true);
-    for (ScalarCell cell : cells) {
-      Term variable = variable(x.terms, object.id(), cell);
-      Term constant = x.terms.constant(cell.valueBits(), model.narrow(variable));
-      int offset = (int) (cell.bitOffset() / Byte.SIZE);
-      x.access.store(state.memory(), memory, offset, cell.valueBits(), constant.value(), null);
-      values.put(variable, constant.bigValue());
-      fixed = constant.value() == 0 ? fixed : x.terms.and(fixed, x.terms.eq(variable, constant));
-    }
-    state.suggest(values);
-    if (!fixed.isTrue()) {
-      state.extend(fixed, Optional.empty());
     }
   }
 

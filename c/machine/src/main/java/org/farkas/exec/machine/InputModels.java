@@ -1,7 +1,6 @@
 package org.farkas.exec.machine;
 
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.Set;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -32,21 +30,6 @@ public final class InputModels {
       for (PointerSlot slot : object.slots()) {
         variables.add(InputMemory.selector(terms, object.id(), slot));
       }
-    }
-    return variables;
-  }
-
-  /** The variables that keep the values which they have in the model of {@link Machine#start}. */
-  public static List<Term> given(TermContext terms, InputLayout layout) {
-    List<Term> variables = new ArrayList<>();
-    for (InputObject object : layout.objects()) {
-      CallHistory.firstGiven(object.elementType())
-          .ifPresent(
-              first ->
-                  ScalarCell.of(object).stream()
-                      .skip(first)
-                      .forEach(
-                          cell -> variables.add(InputMemory.variable(terms, object.id(), cell))));
     }
     return variables;
   }

@@ -30,23 +30,6 @@ public sealed interface Action {
   /** Notes the {@link org.farkas.source.CppEntry#STEP} of the call that follows. */
   record Begin(Operand step, Operand id) implements Action {}
 
-  /**
-   * Follows the rows of a {@link org.farkas.source.cpp.CallHistory}.
-   *
-   * @param times empty if no call is repeated
-   * @param choices for the values from 1 in the row of calls
-   */
-  record History(
-      Operand.Element calls, Optional<Operand.Element> times, int length, List<Choice> choices)
-      implements Action {}
-
-  /**
-   * What a history does for one of its calls.
-   *
-   * @param once whether only the first occurrence counts
-   */
-  record Choice(boolean once, List<Action> actions) {}
-
   /** Runs actions in the {@code try} block of a thunk, where that calls {@link Script#GUARDED}. */
   record Guard(Call handlers, List<Action> actions) implements Action {}
 

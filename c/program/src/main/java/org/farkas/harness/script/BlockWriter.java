@@ -2,12 +2,8 @@ package org.farkas.harness.script;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import org.farkas.base.SourceSpan;
 import org.farkas.ir.Block;
 import org.farkas.ir.Instruction;
@@ -21,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class BlockWriter {
   private static final class Open {
-    final SequencedMap<Value.Register, Map<Integer, Value>> phis = new LinkedHashMap<>();
+
     final List<Instruction> instructions = new ArrayList<>();
     @Nullable Terminator end;
   }
@@ -71,11 +67,6 @@ final class BlockWriter {
     moveTo(next);
   }
 
-  /** Gives a phi of another block its value on the way from this one. */
-  void pass(int block, Value.Register phi, Value value) {
-    blocks.get(block).phis.computeIfAbsent(phi, _ -> new HashMap<>()).put(current, value);
-  }
-
   static Value number(Type type, long value) {
     Type.Int integer = (Type.Int) type;
     return new Value.IntConstant(
@@ -104,12 +95,6 @@ final class BlockWriter {
         : binary(Instruction.BinaryOperator.ADD, value, number(value.type(), more));
   }
 
-  Value element(Value array, Value index, int bytes) {
-    List<Instruction.ScaledIndex> scaled = List.of(new Instruction.ScaledIndex(index, bytes));
-    return defined(
-        new Instruction.PointerAdd(register(Type.POINTER), array, 0, scaled, true, where));
-  }
-
   /** A pointer is compared with null. */
   Value compare(Instruction.Predicate predicate, Value left, long right) {
     return compare(
@@ -122,19 +107,6 @@ final class BlockWriter {
     return defined(new Instruction.Compare(register(Type.BOOL), predicate, left, right, where));
   }
 
-  Value select(Value condition, Value whenTrue, Value whenFalse) {
-    return defined(
-        new Instruction.Select(register(whenTrue.type()), condition, whenTrue, whenFalse, where));
-  }
-
-  /** A signed number with another width. */
-  Value resized(Value value, Type type) {
-    int more = ((Type.Int) type).bits() - ((Type.Int) value.type()).bits();
-    Instruction.Conversion how =
-        more < 0 ? Instruction.Conversion.TRUNCATE : Instruction.Conversion.SIGN_EXTEND;
-    return more == 0 ? value : defined(new Instruction.Convert(register(type), how, value, where));
-  }
-
   Value allocate(String name, long bytes, int alignBytes) {
     return defined(
         new Instruction.Allocate(
@@ -142,9 +114,7 @@ final class BlockWriter {
   }
 
   Value load(Type type, Value address) {
-    return type.equals(Type.BOOL)
-        ? resized(load(Type.I8, address), type)
-        : defined(new Instruction.Load(register(type), address, 1, false, where));
+    return defined(new Instruction.Load(register(type), address, 1, false, where));
   }
 
   void store(Value value, Value address) {
@@ -159,9 +129,7 @@ final class BlockWriter {
           new Block(
               finished.size(),
               "b" + finished.size(),
-              each.phis.entrySet().stream()
-                  .map(it -> new Block.Phi(it.getKey(), it.getValue()))
-                  .toList(),
+              List.of(),
               each.instructions,
               each.end == null ? new Terminator.Return(Optional.empty(), where) : each.end));
     }

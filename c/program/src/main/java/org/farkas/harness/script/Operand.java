@@ -19,14 +19,4 @@ public sealed interface Operand {
   record Slot(Parameter address) implements Operand {
     public static final int BYTES = 8;
   }
-
-  /**
-   * The element of a row at the current position of a history.
-   *
-   * @param counts whether the number of the repetition may take its place
-   */
-  record Element(Parameter row, Passing passing, int bytes, boolean counts) implements Operand {}
-
-  /** How often the current call of a history is made. */
-  record Times() implements Operand {}
 }

@@ -27,7 +27,7 @@ public record CppOptions(
   public static final String FORMAT_SETTING = "entryEdition";
 
   /** Raise it when the parameters of an entry get another meaning, and add an upgrade step. */
-  public static final String FORMAT = "3";
+  public static final String FORMAT = "4";
 
   private static final String PRIVATE_ACCESS = "privateAccess";
   private static final String INSTANTIATE = "instantiate";

@@ -1,2 +1,2 @@
-/** The options, call histories and test doubles of a C++ file. */
+/** The options and test doubles of a C++ file. */
 package org.farkas.source.cpp;

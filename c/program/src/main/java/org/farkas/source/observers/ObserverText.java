@@ -54,11 +54,6 @@ public final class ObserverText {
     return "# 1 \"" + TEMPLATES + "\"\n" + Resources.text(ObserverText.class, "observers.cpp");
   }
 
-  /** The hook for the variable with the result of a preparing call. */
-  public static String earlier(String step, String variable) {
-    return "__farkas_observe_earlier(" + step + ", &" + variable + ", sizeof " + variable + ");";
-  }
-
   /** The hook for an object that has been built. */
   public String object(String type, String id, String address) {
     return objects.computeIfAbsent(type, _ -> SYMBOL + "_" + nameOf(type))

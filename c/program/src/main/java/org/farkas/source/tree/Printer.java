@@ -58,10 +58,6 @@ public record Printer(UnaryOperator<String> names, boolean plain) {
                       "FARKAS_FILL(%s, ".formatted(array.text()), Expression.texts(values), ");")));
       case Statement.Evaluation it ->
           Stream.of((it.discards() ? "(void)" : "") + print(it.value()) + ";");
-      case Statement.Loop it ->
-          block(
-              "for (int %1$s = 0; %1$s < %2$d; ++%1$s) {".formatted(it.counter(), it.times()),
-              List.of(it.body()));
       case Statement.Block it -> block("{", it.body());
       case Statement.Check it -> Stream.of(it.macro() + arguments(it.arguments()) + ";");
       case Statement.Line it -> Stream.of(print(it.code()));

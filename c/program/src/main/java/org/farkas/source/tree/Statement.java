@@ -19,8 +19,6 @@ public sealed interface Statement {
   /** A call or another expression; {@code discards} casts its value to {@code void}. */
   record Evaluation(Expression value, boolean discards) implements Statement {}
 
-  record Loop(String counter, int times, Statement body) implements Statement {}
-
   record Block(List<Statement> body) implements Statement {}
 
   /** An assertion, such as {@code EXPECT_EQ}. */
@@ -57,7 +55,6 @@ public sealed interface Statement {
       case Assignment it -> new Assignment(change.apply(it.target()), change.apply(it.value()));
       case Fill it -> new Fill(change.apply(it.array()), it.values());
       case Evaluation it -> new Evaluation(change.apply(it.value()), it.discards());
-      case Loop it -> new Loop(it.counter(), it.times(), it.body().map(change));
       case Block it -> new Block(it.body().stream().map(each -> each.map(change)).toList());
       case Check it -> new Check(it.macro(), it.arguments().stream().map(change).toList());
       case Line it -> new Line(change.apply(it.code()));

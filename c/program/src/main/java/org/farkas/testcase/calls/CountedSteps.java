@@ -3,6 +3,7 @@ package org.farkas.testcase.calls;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.farkas.testcase.InputVector;
@@ -18,37 +19,35 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record CountedSteps(
-    List<Integer> counts, Function<List<Integer>, InputVector> encoding, boolean joinable)
-    implements CallList {
-  @Override
+    List<Integer> counts, Function<List<Integer>, InputVector> encoding, boolean joinable) {
+
   public InputVector inputs() {
     return encoding.apply(counts);
   }
 
-  @Override
   public int size() {
     return steps().length;
   }
 
-  @Override
   public int count(int position) {
     return counts.get(steps()[position]);
   }
 
-  @Override
-  public List<CallList> repeating(int position, int count) {
-    return List.of(with(position, position + 1, count));
+  public CountedSteps repeating(int position, int count) {
+    return with(position, position + 1, count);
   }
 
-  @Override
-  public CallList without(int from, int to) {
+  /** Without the positions of a range; the later ones move up. */
+  public CountedSteps without(int from, int to) {
     return with(from, to, 0);
   }
 
-  @Override
-  public List<CallList> joining(int position) {
+  /** Turns the call at a position into repetitions of the one before it. */
+  public Optional<CountedSteps> joining(int position) {
     int both = count(position - 1) + count(position);
-    return joinable ? without(position, position + 1).repeating(position - 1, both) : List.of();
+    return joinable
+        ? Optional.of(without(position, position + 1).repeating(position - 1, both))
+        : Optional.empty();
   }
 
   private CountedSteps with(int from, int to, int count) {

@@ -1,6 +1,5 @@
 package org.farkas.testcase.calls;
 
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.InputObject;
 import org.jspecify.annotations.NullMarked;
@@ -22,14 +21,10 @@ public enum InputRole {
    * which only its plan shows.
    */
   public static InputRole of(InputObject object) {
-    if (object.name().startsWith(Preparation.TIMES + "$")
-        || CallHistory.holdsTimes(object.elementType())
-        || Repetitions.holdsTimes(object)) {
+    if (object.name().startsWith(Preparation.TIMES + "$") || Repetitions.holdsTimes(object)) {
+
       return COUNT;
     }
-    return object.name().startsWith(Preparation.CHOICE + "$")
-            || CallHistory.firstGiven(object.elementType()).isPresent()
-        ? SELECTOR
-        : VALUE;
+    return object.name().startsWith(Preparation.CHOICE + "$") ? SELECTOR : VALUE;
   }
 }

@@ -67,7 +67,7 @@ public final class PreparedInputs {
   }
 
   /** The operations between the constructors and the unit. */
-  public static CallList operations(InputVector inputs, Preparation preparation) {
+  public static CountedSteps operations(InputVector inputs, Preparation preparation) {
     List<Preparation.Step> steps =
         preparation.steps().stream().filter(step -> step.times().isPresent()).toList();
     return new CountedSteps(

@@ -12,8 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param strideBytes the distance between elements
  * @param capacity the most elements of a sequence; 0 for a single number
  * @param lengthOffset where the image holds the length of a sequence, in 32 bits
- * @param lengthOf the index of the sequence whose length this number probably is; or to which this
- *     sequence is parallel, so that both gain and lose elements at the same places
+ * @param lengthOf the index of the sequence whose length this number probably is
  */
 @NullMarked
 public record Field(

@@ -9,19 +9,14 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import org.farkas.base.ContentHash;
-import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.cpp.CallHistory;
-import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.calls.HistoryInputs;
 import org.farkas.testcase.scenario.Scenario.Form;
 import org.farkas.testcase.scenario.Scenario.Operation;
 
@@ -49,12 +44,7 @@ final class CppOperations {
     // The entry of a constructor or destructor has only the object.
     if (unit.form() != CppCall.Form.VALUE || function.qualifiedName().contains("~")) {
       operations.add(
-          new Operation(
-              Form.CALL,
-              function.qualifiedName(),
-              arguments(unit, this::value),
-              Optional.empty(),
-              1));
+          new Operation(Form.CALL, function.qualifiedName(), arguments(unit), Optional.empty(), 1));
     }
     return operations;
   }
@@ -78,40 +68,18 @@ final class CppOperations {
         new Operation(
             form(construction),
             callee,
-            arguments(construction, this::value),
+            arguments(construction),
             Optional.of(name),
             1,
             overload(construction)));
-    for (CppArgument.Step step : recipe.preparation()) {
-      Optional<HistoryInputs> history = HistoryInputs.of(step, inputs);
-      if (history.isPresent()) {
-        history
-            .get()
-            .made()
-            .forEach(
-                made ->
-                    add(
-                        made.call(),
-                        made.times(),
-                        (each, key) -> inHistory(history.get().history(), made, each, key)));
-      } else {
-        chosen(step).ifPresent(call -> add(call, 1, this::value));
-      }
-    }
+    recipe.preparation().forEach(step -> chosen(step).ifPresent(this::add));
   }
 
-  private void add(CppCall call, int times, BiFunction<CppArgument, String, ScenarioValue> value) {
-    if (!entry.omitted().contains(call.id())) {
-      call.inOrder().forEach(this::build);
-      operations.add(
-          new Operation(
-              form(call),
-              call.callee(),
-              arguments(call, value),
-              Optional.empty(),
-              times,
-              overload(call)));
-    }
+  private void add(CppCall call) {
+    call.inOrder().forEach(this::build);
+    operations.add(
+        new Operation(
+            form(call), call.callee(), arguments(call), Optional.empty(), 1, overload(call)));
   }
 
   /** A short hash of the types of the arguments, if the name does not tell the function. */
@@ -171,8 +139,7 @@ final class CppOperations {
   }
 
   /** An entry has the names of the unit's parameters only. */
-  private SequencedMap<String, ScenarioValue> arguments(
-      CppCall call, BiFunction<CppArgument, String, ScenarioValue> value) {
+  private SequencedMap<String, ScenarioValue> arguments(CppCall call) {
     SequencedMap<String, ScenarioValue> arguments = new LinkedHashMap<>();
     int position = call.hasReceiver() ? 0 : 1;
     for (CppArgument each : call.arguments()) {
@@ -180,22 +147,9 @@ final class CppOperations {
       if (position++ > 0 && call.id() == entry.unit().id()) {
         key = name(function, each, key);
       }
-      arguments.put(key, value.apply(each, key));
+      arguments.put(key, value(each, key));
     }
     return arguments;
-  }
-
-  private ScenarioValue inHistory(
-      CallHistory history, HistoryInputs.Made made, CppArgument argument, String name) {
-    CType type = history.rows().get(argument.parameter());
-    if (type == null) {
-      return value(argument, name);
-    } else if (made.counting()
-        && history.counter(made.call()).equals(Optional.of(argument.parameter()))) {
-      return new ScenarioValue.Counter();
-    }
-    return values.at(
-        parameter(argument.parameter()).id(), type, made.position() * type.sizeBytes(), name);
   }
 
   private ScenarioValue value(CppArgument argument, String key) {
@@ -207,7 +161,7 @@ final class CppOperations {
             : Math.min(selected, argument.alternatives() - 1);
     return switch (argument) {
       case CppArgument.Value _, CppArgument.Reference _, CppArgument.Text _ ->
-          values.of(parameter(argument.parameter()).id(), name);
+          values.of(inputs.parameter(argument.parameter()).id(), name);
       case CppArgument.Length _ -> new ScenarioValue.Scalar(Long.toString(count));
       case CppArgument.Listed list ->
           new ScenarioValue.Composed(
@@ -215,7 +169,7 @@ final class CppOperations {
               new TreeMap<>(
                   Map.of(
                       0L,
-                      values.of(parameter(list.parameter()).id(), name),
+                      values.of(inputs.parameter(list.parameter()).id(), name),
                       1L,
                       new ScenarioValue.Scalar(Long.toString(count)))));
       case CppArgument.Composite it -> {
@@ -247,10 +201,8 @@ final class CppOperations {
   }
 
   private long selected(int selector) {
-    return selector < 0 ? 0 : inputs.values().get(parameter(selector).id()).bits(0, Byte.SIZE);
-  }
-
-  private InputObject parameter(int index) {
-    return HistoryInputs.parameter(inputs, index);
+    return selector < 0
+        ? 0
+        : inputs.values().get(inputs.parameter(selector).id()).bits(0, Byte.SIZE);
   }
 }

@@ -112,7 +112,7 @@ final class NamedValues {
     return at(id, typeOf(object), 0, name);
   }
 
-  ScenarioValue at(int id, CType type, long offsetBytes, String name) {
+  private ScenarioValue at(int id, CType type, long offsetBytes, String name) {
     ObjectValue value = inputs.values().get(id);
     return switch (type) {
       case CType.Int it -> scalar(type, value, offsetBytes * Byte.SIZE, it.widthBits());

@@ -15,7 +15,6 @@ import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.StubCall;
-import org.farkas.testcase.calls.HistoryInputs;
 import org.farkas.testcase.calls.PreparedInputs;
 import org.farkas.testcase.calls.Repetitions;
 import org.farkas.testcase.scenario.Scenario.Form;
@@ -79,8 +78,7 @@ final class ScenarioConverter {
         SequencedMap<String, ScenarioValue> arguments = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
           String name = parameterName(unit, i);
-          arguments.put(
-              name, values.of(HistoryInputs.parameter(inputs, call * count + i).id(), name));
+          arguments.put(name, values.of(inputs.parameter(call * count + i).id(), name));
         }
         operations.add(new Operation(Form.CALL, unit.name(), arguments, Optional.empty(), times));
       }

@@ -2,7 +2,6 @@
    Only the program that confirms tests keeps the functions with __farkas_observe in their symbols. */
 typedef void (*__farkas_observer)(void *);
 extern "C" {
-void __farkas_observe_earlier(int step, const void *value, __SIZE_TYPE__ size) noexcept;
 void __farkas_observe_root(const char *kind, int number, void *value, __SIZE_TYPE__ size, int traits, __farkas_observer) noexcept;
 void __farkas_observe_output(const char *type, __farkas_observer) noexcept;
 void __farkas_observe_returned(void *value, int like_receiver, __farkas_observer, void (*destroy)(void *, int)) noexcept;

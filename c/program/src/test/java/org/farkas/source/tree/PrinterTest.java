@@ -27,9 +27,7 @@ class PrinterTest {
             new Statement.Declaration(new Text("::Pump *"), "p", new Text(" = {}")),
             new Statement.Assignment(new Member(new Pointee(P), "low"), new Text("1")),
             new Statement.Fill(new Name("::table"), List.of("3", "4")),
-            new Statement.Block(
-                List.of(
-                    new Statement.Loop("i", 3, new Statement.Evaluation(method(P, "run"), true)))),
+            new Statement.Block(List.of(new Statement.Evaluation(method(P, "run"), true))),
             new Statement.Check("EXPECT_TRUE", List.of(new NotNull(P))),
             Statement.line("NOTE(100%s)"));
 
@@ -40,9 +38,7 @@ class PrinterTest {
               p->low = 1;
               FARKAS_FILL(table, 3, 4);
               {
-                for (int i = 0; i < 3; ++i) {
-                  (void)p.run();
-                }
+                (void)p.run();
               }
               EXPECT_TRUE((p != nullptr));
               NOTE(100%s)

@@ -37,47 +37,76 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>The tests stay in their suite, and count by their text. Each proof becomes a line of the
  * record, so that the next run proves it again. Until then its targets are open.
+ *
+ * <p>The entries of ba59f508 had longer sequences of calls, which no proof could pass. So their
+ * certificates stay, and only their inputs are put aside.
  */
 @NullMarked
 final class OldCppModules implements Step {
   /** In the folder of a function, it keeps the files that can no longer be read. */
   private static final String EARLIER = "earlier";
 
+  private static final String SETTINGS = "/settings";
+  private static final String BASIS = "/basis/cpp";
+
   /** The first edition was not recorded. */
   private static final Set<String> OLD_EDITIONS = Set.of("", "2");
 
+  private static final Set<String> WITH_SEQUENCES = Set.of("3");
+
   @Override
   public boolean isNeeded(Path out) {
-    return !oldModules(out).isEmpty();
+    return !modules(out, OLD_EDITIONS).isEmpty() || !modules(out, WITH_SEQUENCES).isEmpty();
   }
 
   @Override
   public void convert(OldFolder folder) {
     List<CommittedModule> committed = CommittedModule.in(folder.out());
-    for (Path module : oldModules(folder.out())) {
+    for (Path module : modules(folder.out(), OLD_EDITIONS)) {
       committed.stream()
           .filter(it -> module.endsWith(it.name()))
           .forEach(it -> convertCommitted(folder, it, module));
       new WithdrawnProofs(folder).of(module);
-      ResultFolders.in(module).forEach(function -> putAside(folder, function));
+      for (Path function : ResultFolders.in(module)) {
+        for (Path certificate : certificates(function)) {
+          keepCopy(folder, function, certificate);
+          delete(folder, certificate);
+        }
+        putInputsAside(folder, function);
+      }
+    }
+    for (Path module : modules(folder.out(), WITH_SEQUENCES)) {
+      for (Path function : ResultFolders.in(module)) {
+        certificates(function).forEach(it -> renumber(folder, it));
+        putInputsAside(folder, function);
+      }
     }
   }
 
-  private static List<Path> oldModules(Path out) {
+  private static void renumber(OldFolder folder, Path certificate) {
+    if (RecordJson.tree(certificate) instanceof ObjectNode stored
+        && isOf(stored, BASIS, WITH_SEQUENCES)) {
+      stored.withObject(BASIS).put(CppOptions.FORMAT_SETTING, CppOptions.FORMAT);
+      folder.store(certificate, JsonText.of(json -> RecordJson.write(json, stored)));
+    }
+  }
+
+  private static List<Path> modules(Path out, Set<String> editions) {
     return ResultFolders.in(out.resolve(ResultFolders.MODULES)).stream()
-        .filter(module -> ResultFolders.in(module).stream().anyMatch(OldCppModules::isOld))
+        .filter(module -> ResultFolders.in(module).stream().anyMatch(it -> isOf(it, editions)))
         .toList();
   }
 
-  private static boolean isOld(Path function) {
-    return isOld(RecordJson.tree(function.resolve(InputsFile.PATH)), "/settings")
-        || certificates(function).stream().anyMatch(it -> isOld(RecordJson.tree(it), "/basis/cpp"));
+  private static boolean isOf(Path function, Set<String> editions) {
+    return isOf(RecordJson.tree(function.resolve(InputsFile.PATH)), SETTINGS, editions)
+        || certificates(function).stream()
+            .anyMatch(it -> isOf(RecordJson.tree(it), BASIS, editions));
   }
 
-  private static boolean isOld(JsonNode stored, String settings) {
+  private static boolean isOf(JsonNode stored, String settings, Set<String> editions) {
     return stored.has("file")
         && Language.of(Path.of(stored.path("file").asText())) == Language.CPP
-        && OLD_EDITIONS.contains(stored.at(settings).path(CppOptions.FORMAT_SETTING).asText());
+        && editions.contains(stored.at(settings).path(CppOptions.FORMAT_SETTING).asText());
   }
 
   private static List<Path> certificates(Path function) {
@@ -128,14 +157,11 @@ final class OldCppModules implements Step {
   }
 
   /** The file of the inputs stays without tests, because it says how the function was built. */
-  private static void putAside(OldFolder folder, Path function) {
+  private static void putInputsAside(OldFolder folder, Path function) {
     delete(folder, function.resolve(FunctionState.FILE_NAME));
-    for (Path certificate : certificates(function)) {
-      keepCopy(folder, function, certificate);
-      delete(folder, certificate);
-    }
     Path file = function.resolve(InputsFile.PATH);
-    if (RecordJson.tree(file) instanceof ObjectNode inputs && isOld(inputs, "/settings")) {
+    if (RecordJson.tree(file) instanceof ObjectNode inputs
+        && (isOf(inputs, SETTINGS, OLD_EDITIONS) || isOf(inputs, SETTINGS, WITH_SEQUENCES))) {
       keepCopy(folder, function, file);
       List.of("tests", "layouts", "types").forEach(inputs::putArray);
       inputs

@@ -4,14 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.DiagnosticException;
-import org.farkas.exec.machine.InputModels;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.State;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
-import org.farkas.expr.eval.Evaluator;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.search.Blocker;
@@ -29,9 +27,6 @@ public final class UnitEntrance {
   private final InputLayout layout;
   private final Optional<MergedPrecondition> precondition;
 
-  /** The variables that describe long sequences of calls. C++ has no preconditions. */
-  private final List<Term> given;
-
   /** Made when it is first asked for; never run itself. */
   private State first;
 
@@ -39,9 +34,8 @@ public final class UnitEntrance {
       UnitTask task,
       Machine machine,
       InputLayout layout,
-      List<Term> given,
       Optional<MergedPrecondition> precondition) {
-    this.given = given;
+
     this.task = task;
     this.machine = machine;
     this.layout = layout;
@@ -66,7 +60,6 @@ public final class UnitEntrance {
         task,
         machine,
         layout,
-        InputModels.given(terms, layout),
         task.precondition()
             .map(each -> MergedPrecondition.of(task, each, layout, shared, terms, solver)));
   }
@@ -77,10 +70,6 @@ public final class UnitEntrance {
 
   /** A state there; see {@link Machine#start} for the model. */
   public State at(Assignment model) {
-    Evaluator values = new Evaluator(model);
-    if (given.stream().anyMatch(each -> values.narrow(each) != 0)) {
-      return machine.start(layout, task.options(), model);
-    }
     if (first == null) {
       first = machine.start(layout, task.options(), Assignment.EMPTY);
       precondition.ifPresent(

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.calls.CallList;
+import org.farkas.testcase.calls.CountedSteps;
 import org.farkas.testcase.calls.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,7 +20,7 @@ final class ShortSequences {
 
   /** Those with the arguments of a vector. */
   static List<InputVector> of(Preparation preparation, InputVector arguments) {
-    CallList operations = PreparedInputs.operations(arguments, preparation);
+    CountedSteps operations = PreparedInputs.operations(arguments, preparation);
     InputVector none = operations.without(0, operations.size()).inputs();
     List<InputVector> all = new ArrayList<>(List.of(none));
     Set<String> known = new HashSet<>();

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import org.farkas.search.UnitTask;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputLayout;
@@ -28,7 +27,6 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
-import org.farkas.testcase.calls.HistoryInputs;
 
 /**
  * Cheap candidates: a few regular ones (all zero, all one, extremes, full arrays of zeros), then
@@ -37,10 +35,6 @@ import org.farkas.testcase.calls.HistoryInputs;
  */
 public final class SeedVectors {
   private static final int MOST_ARGUMENTS = 6;
-  private static final int MOST_CALLS = 3;
-
-  /** After so many candidates, a sequence may have one more call. */
-  private static final int CANDIDATES_PER_CALL = 12;
 
   private static final int REGULAR = 4;
   private static final PointerTarget NUMBER = new PointerTarget.Number();
@@ -85,7 +79,7 @@ public final class SeedVectors {
   private final long room;
 
   private CursorSeeds cursors;
-  private List<CallHistory> histories = List.of();
+
   private int produced;
 
   /**
@@ -156,7 +150,7 @@ public final class SeedVectors {
             random -> StreamSeeds.of(task, random),
             seed);
     seeds.cursors = new CursorSeeds(layout, guess.kin());
-    seeds.histories = CallHistory.of(task.function());
+
     return seeds;
   }
 
@@ -222,22 +216,7 @@ public final class SeedVectors {
     InputVector vector = streams.with(InputVector.of(layout, values), this::contents);
     return MainArguments.of(layout)
         .map(arguments -> arguments.with(vector, index == 0 ? 1 : random.nextInt(MOST_ARGUMENTS)))
-        .orElseGet(() -> withFewCalls(vector, Math.min(index / CANDIDATES_PER_CALL, MOST_CALLS)));
-  }
-
-  /** Short sequences make short tests. The fuzzer looks for long ones. */
-  private InputVector withFewCalls(InputVector vector, int most) {
-    InputVector result = vector;
-    for (CallHistory history : histories) {
-      int size = random.nextInt(most + 1);
-      HistoryInputs calls = new HistoryInputs(history, result).without(size, history.length());
-      for (int i = 0; i < size; i++) {
-        int choice = 1 + random.nextInt(history.step().choices().size());
-        calls = calls.with(history.calls(), i, choice).with(history.times(), i, 0);
-      }
-      result = calls.inputs();
-    }
-    return result;
+        .orElse(vector);
   }
 
   /** What a stream holds that a function without source gives. */

@@ -1,7 +1,6 @@
 package org.farkas.search.shrink;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,10 +19,8 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.calls.HistoryInputs;
 import org.farkas.testcase.calls.InputRole;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,7 +30,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class EntryParameters {
-  private static final int VARIED_CALLS = 3;
 
   private final InputVector inputs;
   private final Optional<CppEntry> entry;
@@ -42,10 +38,10 @@ public final class EntryParameters {
   private final Map<Integer, Integer> objects = new HashMap<>();
 
   private final List<Integer> used = new ArrayList<>();
-  private final Map<Integer, BitSet> positions = new HashMap<>();
+
   private final Map<Integer, List<Long>> choices = new HashMap<>();
 
-  /** The selectors, counts and lengths that the entry reads, also those without a choice. */
+  /** The selectors and lengths that the entry reads, also those without a choice. */
   private final Map<Integer, InputRole> roles = new HashMap<>();
 
   private final List<Integer> pointless = new ArrayList<>();
@@ -82,11 +78,6 @@ public final class EntryParameters {
     return choices.getOrDefault(id, List.of());
   }
 
-  /** The used positions in a row of a {@link CallHistory}; empty for any other object. */
-  public Optional<BitSet> positions(int id) {
-    return Optional.ofNullable(positions.get(id));
-  }
-
   /** The role of a number. Entries build the results of stubs from selectors too. */
   public InputRole role(InputCell cell) {
     InputObject object = inputs.object(cell.object());
@@ -100,14 +91,12 @@ public final class EntryParameters {
     return roles.getOrDefault(object.id(), InputRole.of(object));
   }
 
-  /** Whether an input is a value that the test shows: no selector, row or unused parameter. */
+  /** Whether an input is a value that the test shows: no selector or unused parameter. */
   public boolean isArgument(InputObject object) {
     return switch (object.origin()) {
       case InputObject.Pointee pointee -> isArgument(inputs.object(pointee.owner()));
       case InputObject.Parameter _ when isEntry() ->
-          used.contains(object.id())
-              && !choices.containsKey(object.id())
-              && !positions.containsKey(object.id());
+          used.contains(object.id()) && !choices.containsKey(object.id());
       default -> true;
     };
   }
@@ -161,11 +150,6 @@ public final class EntryParameters {
             .chosen(select(construction.selector(), constructors))
             .orElse(construction.choices().getFirst()));
     for (Step step : recipe.preparation()) {
-      Optional<HistoryInputs> history = HistoryInputs.of(step, inputs);
-      if (history.isPresent()) {
-        add(history.get());
-        continue;
-      }
       List<Long> values = step.usual() ? List.of() : upTo(step.choices().size());
       Optional<CppCall> call = step.chosen(select(step.selector(), values));
       int before = used.size();
@@ -196,28 +180,6 @@ public final class EntryParameters {
   /** Whether an object is a member of an argument that the unit may fill. */
   public boolean belongsToOutput(int id) {
     return outputs.contains(id);
-  }
-
-  /** A short sequence may get one more call. */
-  private void add(HistoryInputs given) {
-    CallHistory history = given.history();
-    roles.put(objects.get(history.times()), InputRole.COUNT);
-    for (int position = 0; position <= Math.min(given.size(), VARIED_CALLS - 1); position++) {
-      use(history.calls(), position);
-    }
-    for (HistoryInputs.Made made : given.made()) {
-      history.rowsOf(made.call()).stream()
-          .filter(row -> !made.counting() || !history.counter(made.call()).equals(Optional.of(row)))
-          .forEach(row -> use(row, made.position()));
-      made.call().inOrder().stream()
-          .filter(each -> !history.rows().containsKey(each.parameter()))
-          .forEach(this::add);
-    }
-  }
-
-  private void use(int row, int position) {
-    use(row);
-    positions.computeIfAbsent(objects.get(row), _ -> new BitSet()).set(position);
   }
 
   private void use(int parameter) {

@@ -5,20 +5,28 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.farkas.source.CppArgument;
 import org.farkas.source.SourceModel;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.calls.EarlierCalls;
 import org.jspecify.annotations.NullMarked;
 
 /** Removes calls from a test that may be one of C++. */
 @NullMarked
 public record EntryShrinker(SourceModel source, PlainValues plain, Predicate<InputVector> holds) {
 
-  /** With short call sequences, and plain values for the calls that are not made. */
+  /**
+   * Without needless calls on its objects, and with plain values for the calls that are not made.
+   */
   public InputVector withFewerCalls(InputVector inputs) {
-    List<CallHistory> histories =
-        source.function(inputs.layout().function()).map(CallHistory::of).orElse(List.of());
-    return withoutIdleValues(CallShrinker.shortened(histories, inputs, holds));
+    InputVector best = inputs;
+    for (CppArgument.Step step :
+        source.function(inputs.layout().function()).map(EarlierCalls::of).orElse(List.of())) {
+      if (EarlierCalls.chosen(step, best).isPresent()) {
+        InputVector without = selecting(best, best.parameter(step.selector()).id(), 0);
+        best = holds.test(without) ? without : best;
+      }
+    }
+    return withoutIdleValues(best);
   }
 
   /** An entry has hundreds of such values, so they go in one step. */
@@ -43,14 +51,13 @@ public record EntryShrinker(SourceModel source, PlainValues plain, Predicate<Inp
   public InputVector withoutPointlessCalls(InputVector inputs) {
     InputVector best = inputs;
     for (int selector : new EntryParameters(source, inputs).pointlessCalls()) {
-      InputVector without = skipping(best, selector);
+      InputVector without = selecting(best, selector, CppArgument.Step.SKIP);
       best = holds.test(without) ? without : best;
     }
     return best;
   }
 
-  private static InputVector skipping(InputVector inputs, int selector) {
-    return inputs.withValue(
-        selector, inputs.values().get(selector).withBits(0, Byte.SIZE, CppArgument.Step.SKIP));
+  private static InputVector selecting(InputVector inputs, int selector, int value) {
+    return inputs.withValue(selector, inputs.values().get(selector).withBits(0, Byte.SIZE, value));
   }
 }

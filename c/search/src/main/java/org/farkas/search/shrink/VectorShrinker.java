@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.farkas.base.reduce.Reducer;
 import org.farkas.source.CType;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.MainArguments;
@@ -249,8 +248,7 @@ public final class VectorShrinker {
     List<InputCell> all = new ArrayList<>();
     for (int id = 0; id < best.objectCount(); id++) {
       InputObject object = best.object(id);
-      boolean calls = CallHistory.firstGiven(object.elementType()).isPresent(); // CallShrinker
-      if (!calls && !(object.origin() instanceof InputObject.InitialVariable)) {
+      if (!(object.origin() instanceof InputObject.InitialVariable)) {
         InputCell.of(object)
             .filter(it -> it.cell().bitWidth() <= Long.SIZE || it.cell().extended())
             .forEach(all::add);

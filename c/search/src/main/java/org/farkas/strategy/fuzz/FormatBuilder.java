@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -42,23 +40,6 @@ final class FormatBuilder {
         List.copyOf(blocks),
         LengthFields.linked(base, blocks, fields, paths),
         words);
-  }
-
-  /** Makes the sequence of one object parallel to that of another, if the image has both. */
-  void makeParallel(int object, int leader) {
-    OptionalInt sequence = fieldOf(leader);
-    if (sequence.isPresent()) {
-      fieldOf(object).ifPresent(i -> fields.set(i, fields.get(i).asLengthOf(sequence.getAsInt())));
-    }
-  }
-
-  private OptionalInt fieldOf(int object) {
-    return IntStream.range(0, fields.size())
-        .filter(
-            i ->
-                blocks.get(fields.get(i).block()) instanceof ImageFormat.Memory memory
-                    && memory.object() == object)
-        .findFirst();
   }
 
   boolean isFull() {

@@ -63,9 +63,6 @@ public final class FuzzSearch implements Search {
   private static final long HANG_NANOS = 1_000_000_000;
   private static final long FLIP_AFTER_NANOS = 150_000_000;
 
-  /** Calls on objects make runs long, so a large unit gets them only after such a stall. */
-  private static final long HISTORIES_AFTER_NANOS = 100_000_000;
-
   private static final int GUESSED_SEEDS = 48;
 
   /** It keeps a unit's search going for so long after its last gain, or as long as that took. */
@@ -77,7 +74,6 @@ public final class FuzzSearch implements Search {
   /** Confirming a run that does not end takes long, so only a few may be in vain. */
   private static final int MAX_FUTILE_LONG_RUNS = 4;
 
-  private static final int MAX_STATES = 8;
   private static final int MAX_LATE_STEPS = 12;
   private static final long MAX_INSTRUCTIONS = 1_000_000;
 
@@ -86,13 +82,13 @@ public final class FuzzSearch implements Search {
   private final Deque<ImageDecoder> finds = new ArrayDeque<>();
   private final List<InputVector> seeds = new ArrayList<>();
   private final BranchFlipper flipper;
-  private final FuzzedHistories histories;
+
   private final boolean linksMuchCode;
   private final Use use;
   private @Nullable Tools tools;
   private @Nullable Boolean essential;
   private boolean unavailable;
-  private boolean needsStates;
+
   private int sharedTests;
   private int sharedExamples;
   private int futileLongRuns;
@@ -134,8 +130,6 @@ public final class FuzzSearch implements Search {
     this.task = task;
     this.confirmer = confirmer;
     this.flipper = new BranchFlipper(task, confirmer, statistics);
-    this.histories = new FuzzedHistories(task, confirmer);
-    this.needsStates = !histories.isEmpty();
     this.linksMuchCode = linkedBlocks(task) >= MANY_LINKED_BLOCKS;
   }
 
@@ -146,9 +140,6 @@ public final class FuzzSearch implements Search {
         || confirmer.needsNativeSearch()
         || (isLarge() && task.function().cpp().isPresent())) {
       return -LEAD_MILLIS;
-    }
-    if (!histories.isEmpty()) {
-      return 0; // one batch does more for an object's state than seconds of solving
     }
     boolean promising =
         task.ledger().undecided().size() >= SEVERAL_TARGETS
@@ -221,19 +212,12 @@ public final class FuzzSearch implements Search {
       } else if (!finds.isEmpty()) {
         // Later finds often cover what earlier ones do.
         confirm(tools, finds.removeLast());
-      } else if (workNanos - workAtLastGain
-              > (use == Use.SWEEP ? sweepPatienceNanos() : HISTORIES_AFTER_NANOS)
-          && tools.inputs().addHistories()) {
-        sharedTests = 0; // their calls were left out
-        noteGain();
       } else if (use == Use.SWEEP && workNanos - workAtLastGain > sweepPatienceNanos()) {
         break;
       } else if (use != Use.SWEEP
           && flipper.hasTests()
-          && workNanos - workAtLastGain > flipAfterNanos() * (flips + 1)) {
+          && workNanos - workAtLastGain > FLIP_AFTER_NANOS * (flips + 1)) {
         flip();
-      } else if (use != Use.SWEEP && needsStates && workNanos - workAtLastGain > flipAfterNanos()) {
-        findStates(tools);
       } else if (isStale(ASSISTING_PATIENCE)) {
         break;
       } else {
@@ -277,25 +261,6 @@ public final class FuzzSearch implements Search {
             + workAtLastGain);
   }
 
-  private long flipAfterNanos() {
-    return histories.isEmpty() || isLarge() ? FLIP_AFTER_NANOS : FLIP_AFTER_NANOS / 4;
-  }
-
-  /**
-   * Gives the solver sequences of calls that reach the open decisions. They need not cover a
-   * target, since an earlier pass may have covered the other outcomes.
-   */
-  private void findStates(Tools ready) {
-    needsStates = false;
-    withFuzzer(() -> runBatch(ready, histories.goalsForStates()));
-    finds.stream()
-        .filter(find -> find.ending() == Fuzzer.Ending.CLEAN)
-        .map(ImageDecoder::whole)
-        .filter(histories::makesCalls)
-        .limit(MAX_STATES)
-        .forEach(flipper::add);
-  }
-
   /** The longer the fuzzer finds nothing, the more of its tests the solver gets. */
   private void flip() {
     flips++;
@@ -314,7 +279,7 @@ public final class FuzzSearch implements Search {
       unavailable = true;
       return;
     }
-    FuzzedInputs inputs = new FuzzedInputs(task, isLarge());
+    FuzzedInputs inputs = new FuzzedInputs(task);
     Machine machine = task.machine();
     Optional<Fuzzer> fuzzer = provider.fuzzer();
     unavailable = fuzzer.isEmpty();
@@ -386,8 +351,8 @@ public final class FuzzSearch implements Search {
       return;
     }
     int reached = confirmer.reached();
-    if (confirm(ready, histories.withFewerCalls(find.compact()))
-        || (find.hasSpareRoom() && confirm(ready, histories.withFewerCalls(find.whole())))
+    if (confirm(ready, find.compact())
+        || (find.hasSpareRoom() && confirm(ready, find.whole()))
         || (!tooLong && confirmer.reached() > reached)) {
       noteGain();
     } else if (tooLong) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.cfg.CallGraph;
 import org.farkas.exec.library.AtomicLibrary;
@@ -21,7 +20,6 @@ import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputLayout;
@@ -36,7 +34,6 @@ import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.StubCall;
-import org.farkas.testcase.calls.HistoryInputs;
 import org.farkas.testcase.fuzz.Field;
 import org.farkas.testcase.fuzz.ImageFormat;
 import org.jspecify.annotations.NullMarked;
@@ -59,20 +56,11 @@ final class FuzzedInputs {
   private final Set<String> numberStubs = new HashSet<>();
   private final Optional<MainArguments> arguments;
   private final Set<String> addresses;
-  private final List<CallHistory> histories;
-
-  /** The objects that only those need, and that the format still lacks. */
-  private final List<InputObject> postponed = new ArrayList<>();
 
   private InputVector base;
   private ImageFormat format;
 
-  /**
-   * Lays out the inputs.
-   *
-   * @param withoutCalls whether objects get no calls until {@link #addHistories}
-   */
-  FuzzedInputs(UnitTask task, boolean withoutCalls) {
+  FuzzedInputs(UnitTask task) {
     this.task = task;
     ShapeGuess guess = shape(task);
     InputLayout layout = task.layout(guess);
@@ -84,43 +72,8 @@ final class FuzzedInputs {
     arguments.ifPresent(each -> values.set(each.strings().id(), allArguments(each.strings())));
     this.base = InputVector.of(layout, values);
     addNumberStubs();
-    this.histories = CallHistory.of(task.function());
-    Set<Integer> ofCalls =
-        histories.stream().flatMap(CallHistory::parameters).collect(Collectors.toSet());
-    for (InputObject object : layout.objects()) {
-      if (belongsTo(ofCalls, object)) {
-        postponed.add(object);
-      } else {
-        add(object, task.options());
-      }
-    }
+    layout.objects().forEach(object -> add(object, task.options()));
     this.format = builder.format(base, SeedVectors.literals(task));
-    if (!withoutCalls) {
-      addHistories();
-    }
-  }
-
-  private boolean belongsTo(Set<Integer> parameters, InputObject object) {
-    return object.origin() instanceof InputObject.Pointee pointee
-        ? belongsTo(parameters, base.object(pointee.owner()))
-        : object.origin() instanceof InputObject.Parameter(int index) && parameters.contains(index);
-  }
-
-  /** Extends the format with the calls on objects; returns whether it lacked them. */
-  boolean addHistories() {
-    if (postponed.isEmpty()) {
-      return false;
-    }
-    postponed.forEach(object -> add(object, task.options()));
-    postponed.clear();
-    for (CallHistory history : histories) {
-      int calls = HistoryInputs.parameter(base, history.calls()).id();
-      for (int row : history.parallel()) {
-        builder.makeParallel(HistoryInputs.parameter(base, row).id(), calls);
-      }
-    }
-    format = builder.format(base, format.words());
-    return true;
   }
 
   ImageFormat format() {

@@ -22,7 +22,6 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.StubCall;
-import org.farkas.testcase.calls.CallList;
 import org.farkas.testcase.calls.CountedSteps;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
@@ -110,7 +109,7 @@ public final class RepeatSearch {
         || !confirmer.meant(steps.arguments())) {
       return false;
     }
-    CallList calls = new CountedSteps(drawnTimes(), steps::times, /* joinable= */ true);
+    CountedSteps calls = new CountedSteps(drawnTimes(), steps::times, /* joinable= */ true);
     int gain = gain(calls.inputs());
     if (gain == 0) {
       return false;

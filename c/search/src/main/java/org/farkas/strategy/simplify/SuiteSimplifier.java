@@ -38,7 +38,6 @@ import org.farkas.search.shrink.FewerEffects;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.search.shrink.UnusedInputs;
 import org.farkas.search.shrink.VectorShrinker;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.language.Language;
 import org.farkas.source.marks.Postcondition;
 import org.farkas.testcase.ContractWalk;
@@ -47,6 +46,7 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.Played;
+import org.farkas.testcase.calls.EarlierCalls;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceReader;
@@ -99,7 +99,7 @@ public final class SuiteSimplifier {
   private final BoundaryMutants mutants;
   private final List<ReplayMismatch> mismatches;
   private final int trialsPerTest;
-  private final List<CallHistory> histories;
+  private final boolean preparesObjects;
 
   /** The ids of the decisions and switches that the ledger is about. */
   private final Set<Integer> decisions = new HashSet<>();
@@ -136,7 +136,7 @@ public final class SuiteSimplifier {
     this.reader = new TraceReader(task.source());
     this.mutants = new BoundaryMutants(task.with(this.budget));
     this.plain = new PlainValues(task.options());
-    this.histories = CallHistory.of(task.function());
+    this.preparesObjects = !EarlierCalls.of(task.function()).isEmpty();
     task.ledger().pairs().forEach(pair -> decisions.add(pair.decision()));
     for (Target target : task.ledger().targets()) {
       OpenLabels.decision(task.source(), target.label()).ifPresent(decisions::add);
@@ -293,7 +293,7 @@ public final class SuiteSimplifier {
   /** Calls that prepare an object may go if they only show decisions without targets. */
   private Observations relevant(Trace trace) {
     Observations all = reader.read(trace);
-    if (histories.isEmpty()) {
+    if (!preparesObjects) {
       return all;
     }
     Observations some =

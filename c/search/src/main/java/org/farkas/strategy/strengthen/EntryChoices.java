@@ -56,13 +56,8 @@ final class EntryChoices {
   }
 
   private boolean isUsed(InputCell cell) {
-    return parameters
-        .positions(cell.object())
-        .map(row -> row.get((int) cell.cell().bitOffset() / cell.cell().bitWidth()))
-        .orElseGet(
-            () ->
-                parameters.used().contains(cell.object())
-                    || !(inputs.object(cell.object()).origin() instanceof InputObject.Parameter));
+    return parameters.used().contains(cell.object())
+        || !(inputs.object(cell.object()).origin() instanceof InputObject.Parameter);
   }
 
   private int rank(int object) {
@@ -77,8 +72,7 @@ final class EntryChoices {
     for (int id : parameters.used()) {
       boolean fixed =
           !parameters.choices(id).isEmpty()
-              || (inputs.object(id).elementType() instanceof CType.Record
-                  && parameters.positions(id).isEmpty());
+              || inputs.object(id).elementType() instanceof CType.Record;
       for (ScalarCell scalar : fixed ? List.<ScalarCell>of() : ScalarCell.of(inputs.object(id))) {
         InputCell cell = new InputCell(id, scalar);
         if (UsedInputs.isNumber(scalar.type())

@@ -11,7 +11,6 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.calls.CallList;
 import org.farkas.testcase.calls.CountedSteps;
 import org.farkas.testcase.calls.InputRole;
 import org.farkas.testcase.calls.Repetitions;
@@ -42,7 +41,7 @@ class CallShrinkerTest {
   }
 
   private static List<Integer> shortened(boolean joinable, Predicate<List<Integer>> holds) {
-    CallList calls =
+    CountedSteps calls =
         new CountedSteps(List.of(40, 40, 40), each -> Repetitions.with(REPEATED, each), joinable);
     return counts(CallShrinker.shortened(calls, each -> holds.test(counts(each))));
   }

@@ -15,7 +15,6 @@ import org.farkas.source.SourceModel;
 import org.farkas.source.tree.Printer;
 import org.farkas.source.tree.Statement;
 import org.farkas.source.tree.Statement.Evaluation;
-import org.farkas.source.tree.Statement.Loop;
 import org.farkas.testcase.InputVector;
 
 /** The calls of a C++ test on one line, for reports of tests that no suite holds. */
@@ -68,8 +67,6 @@ public final class CallSummary {
 
   private static String brief(Statement statement) {
     return switch (statement) {
-      case Loop(_, int times, Evaluation call) ->
-          "%s %d times;".formatted(PRINTER.print(call.value()), times);
       case Evaluation call -> PRINTER.print(call.value()) + ";";
       default -> PRINTER.body(List.of(statement));
     };

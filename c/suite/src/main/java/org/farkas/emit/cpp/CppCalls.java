@@ -3,16 +3,12 @@ package org.farkas.emit.cpp;
 import static org.farkas.source.tree.Expression.form;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.farkas.emit.cpp.values.CppObjects;
-import org.farkas.emit.cpp.values.CppValues;
-import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
@@ -20,23 +16,16 @@ import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.tree.Expression;
 import org.farkas.source.tree.Expression.Member;
 import org.farkas.source.tree.Expression.Name;
-import org.farkas.source.tree.Expression.Text;
 import org.farkas.source.tree.Statement;
 import org.farkas.source.tree.Statement.Evaluation;
-import org.farkas.source.tree.Statement.Loop;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.calls.HistoryInputs;
-import org.farkas.testcase.calls.HistoryInputs.Made;
 
 /** The statements that build the objects of one test, in the order of its entry. */
 final class CppCalls {
-  /** Fewer repetitions are written out. */
-  private static final int LEAST_LOOP = 3;
 
   private final CppEntry entry;
 
@@ -44,10 +33,6 @@ final class CppCalls {
   final CppExpressions expressions;
   private final long lastCall;
 
-  /** The position and the repetition of that call, if it belongs to a history. */
-  private final int lastPosition;
-
-  private final int lastRound;
   private final int thrown;
   private final BiFunction<CppCall, Expression, Statement> statement;
   final List<Statement> lines;
@@ -55,25 +40,11 @@ final class CppCalls {
   /** The id of an instance and the name of a member, for each assignment that is left out. */
   private final Set<String> unset = new HashSet<>();
 
-  /** By the index of its line, each single call whose number the entry does not return. */
-  final Map<Integer, Unchecked> unchecked = new HashMap<>();
-
-  /** A call in a history, with its {@link CppEntry#STEP}. */
-  record Unchecked(Expression value, int call, int step) {
-    /** That of its result in a recording. */
-    String name() {
-      return "earlier_" + step;
-    }
-  }
-
   /** The id of the last call that has constructed an object. */
   int lastConstruction;
 
   /** The call that throws. Nothing follows it. */
   Optional<Expression> throwing = Optional.empty();
-
-  /** The variable of all loops; empty before the first one. */
-  private String counter = "";
 
   /**
    * Starts with no statement.
@@ -92,10 +63,7 @@ final class CppCalls {
     this.entry = function.entry().orElseThrow();
 
     this.objects = objects;
-    this.lastCall = lastCall % (1 << CallHistory.POSITION_SHIFT);
-    this.lastPosition =
-        (int) (lastCall % (1 << CallHistory.ROUND_SHIFT)) >> CallHistory.POSITION_SHIFT;
-    this.lastRound = (int) (lastCall >> CallHistory.ROUND_SHIFT);
+    this.lastCall = lastCall;
     this.thrown = thrown;
     this.expressions = new CppExpressions(function, objects);
     this.lines = expressions.lines;
@@ -162,12 +130,10 @@ final class CppCalls {
     CppCall construction =
         chosen(recipe.construction()).orElse(recipe.construction().choices().getFirst());
     List<CppCall> preparation = new ArrayList<>();
-    Optional<HistoryInputs> history = history(recipe);
+
     for (CppCall call :
-        recipe.preparation().stream()
-            .filter(step -> history.filter(it -> it.history().step().equals(step)).isEmpty())
-            .flatMap(step -> chosen(step).stream())
-            .toList()) {
+        recipe.preparation().stream().flatMap(step -> chosen(step).stream()).toList()) {
+
       // The plan of a stub that throws counts the calls of constructors, too.
       if (entry.idle().contains(call.id()) && thrown == 0) {
         unset.add(member(object, new Member(CppEntry.View.WHOLE, call.callee())));
@@ -178,11 +144,6 @@ final class CppCalls {
     expressions.classes.put(object.id(), recipe.fake() ? object.type() : recipe.type());
     buildArguments(construction);
     preparation.forEach(this::buildArguments);
-    List<Made> sequence =
-        history.map(HistoryInputs::made).orElse(List.of()).stream()
-            .filter(each -> !entry.omitted().contains(each.call().id()))
-            .toList();
-    sequence.stream().map(Made::call).distinct().forEach(this::buildArguments);
     if (recipe.fake()) {
       expressions.doubles.add(recipe.type());
     }
@@ -198,9 +159,6 @@ final class CppCalls {
                 .assignment(call)
                 .orElseGet(() -> statement.apply(call, expressions.expression(call))));
       }
-    }
-    if (history.isPresent() && !ended()) {
-      makeCalls(history.get().history(), sequence);
     }
   }
 
@@ -232,94 +190,5 @@ final class CppCalls {
     }
     List<CppArgument> parts = argument.parts(objects.selector(argument.selector()));
     return !parts.isEmpty() && parts.stream().allMatch(this::isZero);
-  }
-
-  /** A history is the last step. */
-  private Optional<HistoryInputs> history(Recipe recipe) {
-    return recipe.preparation().isEmpty()
-        ? Optional.empty()
-        : HistoryInputs.of(recipe.preparation().getLast(), objects.inputs());
-  }
-
-  private void makeCalls(CallHistory history, List<Made> sequence) {
-    Optional<Made> failing =
-        sequence.stream()
-            .filter(it -> thrown > 0 && it.call().id() == lastCall && it.position() == lastPosition)
-            .findFirst();
-    List<Made> completed =
-        sequence.subList(0, failing.map(sequence::indexOf).orElse(sequence.size()));
-    Map<Integer, Made> checked = new HashMap<>();
-    completed.stream().filter(it -> it.times() == 1).forEach(it -> checked.put(it.call().id(), it));
-    for (Made each : completed) {
-      if (each.equals(checked.get(each.call().id()))) {
-        lines.add(statement.apply(each.call(), expression(history, each, "0")));
-      } else {
-        repeat(history, each, each.times());
-      }
-    }
-    failing.ifPresent(
-        it -> {
-          repeat(history, it, lastRound);
-          throwsIn(it.call(), expression(history, it, Integer.toString(lastRound)));
-        });
-  }
-
-  private void repeat(CallHistory history, Made made, int times) {
-    boolean discards = !entry.procedures().contains(made.call().id());
-    if (times < LEAST_LOOP) {
-      for (int round = 0; round < times; round++) {
-        Expression value = expression(history, made, Integer.toString(round));
-        if (entry.earlier().containsKey(made.call().id())) {
-          int id = made.call().id();
-          int place =
-              (made.position() << CallHistory.POSITION_SHIFT) | (round << CallHistory.ROUND_SHIFT);
-          unchecked.put(lines.size(), new Unchecked(value, id, id | place));
-        }
-        lines.add(new Evaluation(value, discards));
-      }
-      return;
-    }
-    if (counter.isEmpty()) {
-      counter = objects.fresh("i");
-    }
-    lines.add(
-        new Loop(counter, times, new Evaluation(expression(history, made, counter), discards)));
-  }
-
-  /**
-   * The expression of a call in a history.
-   *
-   * @param round the expression for the number of the repetition
-   */
-  private Expression expression(CallHistory history, Made made, String round) {
-    CppCall call = made.call();
-    List<Expression> values = new ArrayList<>();
-    for (CppArgument each : call.arguments()) {
-      CType type = history.rows().get(each.parameter());
-      if (type == null || !(each instanceof CppArgument.Value value)) {
-        values.add(expressions.value(call, values.size()));
-        continue;
-      }
-      boolean counts =
-          made.counting() && history.counter(call).equals(Optional.of(value.parameter()));
-      long offset = made.position() * type.sizeBytes() * Byte.SIZE;
-      String text =
-          counts
-              ? round
-              : objects.literal(
-                  value.parameter(),
-                  CppValues.leaves(
-                          CppValues.UNNAMED, type, offset, expressions.slot(call, values.size()))
-                      .getFirst());
-      boolean typed =
-          type instanceof CType.Enumeration
-              || (Set.of("int", "double", "float", "bool").contains(value.type())
-                  && (counts || CppValues.isNumeral(text)));
-      values.add(
-          !typed && (call.overloaded() || (counts && round.equals(counter)))
-              ? CppValues.cast(value.type(), new Text(text))
-              : new Text(text));
-    }
-    return CppExpressions.expression(call, values);
   }
 }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.farkas.emit.cpp.values.CheckStatements;
 import org.farkas.emit.cpp.values.CppEffects;
@@ -186,18 +185,9 @@ final class CppScenario {
     return destroys || context.allCalls();
   }
 
-  /**
-   * The statements that precede the unit, and that of a constructor.
-   *
-   * @param observed gives the statement for a call whose result only a recording has, from the name
-   *     of that result and the call; empty to ignore the result
-   */
-  List<Statement> setUp(
-      List<Statement> beforeUnit, BiFunction<String, Expression, Optional<Statement>> observed) {
+  /** The statements that precede the unit, and that of a constructor. */
+  List<Statement> setUp(List<Statement> beforeUnit) {
     List<Statement> lines = new ArrayList<>(calls.lines);
-    calls.unchecked.forEach(
-        (line, call) ->
-            observed.apply(call.name(), call.value()).ifPresent(it -> lines.set(line, it)));
     lines.addAll(lines.size() - (constructs ? 1 : 0), beforeUnit);
     return lines;
   }

@@ -114,7 +114,7 @@ record SuiteStatements(CppScenario test) {
     List<Statement> beforeUnit = new ArrayList<>(mocks.beforeUnit);
     beforeUnit.addAll(separates ? List.of(CppScenario.END_OF_SET_UP) : List.of());
     beforeUnit.addAll(test.played.tracing());
-    List<Statement> scope = test.setUp(beforeUnit, this::checked);
+    List<Statement> scope = test.setUp(beforeUnit);
     scope.addAll(call(result, !releases.isEmpty(), !state.isEmpty()));
     test.plan
         .checks(ErrorNumber.class)
@@ -172,7 +172,7 @@ record SuiteStatements(CppScenario test) {
 
   /** Makes all calls in a child process, and checks only its exit code. */
   private Text exiting(int code) {
-    List<Statement> calls = test.setUp(List.of(), (_, _) -> Optional.empty());
+    List<Statement> calls = test.setUp(List.of());
     calls.addAll(call(List.of(), false, false));
     List<Statement> lines = new ArrayList<>();
     test.context.stubs().forEach(it -> lines.addAll(test.plan(it, false)));
@@ -187,16 +187,6 @@ record SuiteStatements(CppScenario test) {
             "EXPECT_EQ", Expression.texts(List.of("farkas_exit_code", Integer.toString(code)))));
     lines.addAll(0, test.inputs());
     return new Text(InlinedStrings.of(lines, test.objects.constantStrings()), comments(), Set.of());
-  }
-
-  private Optional<Statement> checked(String name, Expression call) {
-    return test.recorded.of(name, List.of()).stream()
-        .filter(it -> it.value().equals(new Name(name)))
-        .findFirst()
-        .map(
-            it ->
-                CheckStatements.of(List.of(new CppCheck(call, it.kind(), it.expected())))
-                    .getFirst());
   }
 
   private static String excuse(boolean checksCalls) {

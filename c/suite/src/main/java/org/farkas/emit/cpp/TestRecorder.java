@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -44,7 +43,7 @@ public final class TestRecorder {
             test.constructs ? test.calls.lastConstruction : test.views.number(CppEntry.STEP),
             test.views.number(CppEntry.THROWN) == 0,
             List.copyOf(test.changes.outputs().values()));
-    RecordedRun.Names names = new RecordedRun.Names(roots(test), earlier(test), receiver(test));
+    RecordedRun.Names names = new RecordedRun.Names(roots(test), receiver(test));
     BiFunction<Pass, Long, RecordedRun> run =
         (pass, released) -> new RecordedRun(recorder.record(request, pass, released), names, paths);
     RecordedRun first = run.apply(Pass.FIRST, 0L);
@@ -90,16 +89,6 @@ public final class TestRecorder {
   private static void addNumbered(
       String kind, List<? extends Expression> all, Map<Root, Expression> roots) {
     IntStream.range(0, all.size()).forEach(i -> roots.put(new Root(kind, i), all.get(i)));
-  }
-
-  private static Map<Integer, RecordedRun.Earlier> earlier(CppScenario test) {
-    Map<Integer, RecordedRun.Earlier> results = new HashMap<>();
-    for (CppCalls.Unchecked each : test.calls.unchecked.values()) {
-      String member = Objects.requireNonNull(test.entry.earlier().get(each.call())).member();
-      results.put(
-          each.step(), new RecordedRun.Earlier(each.name(), test.views.member(member).type()));
-    }
-    return results;
   }
 
   private static Optional<Root> receiver(CppScenario test) {

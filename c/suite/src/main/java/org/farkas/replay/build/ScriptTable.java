@@ -129,27 +129,17 @@ final class ScriptTable {
         operand(it.step());
         operand(it.id());
       }
-      case Action.History it -> {
-        put(6);
-        operand(it.calls());
-        operand(it.times().isPresent() ? it.times().get() : ZERO);
-        put(it.length(), it.choices().size());
-        for (Action.Choice each : it.choices()) {
-          put(each.once() ? 1 : 0);
-          block(each.actions());
-        }
-      }
       case Action.Guard it -> {
-        put(7);
+        put(6);
         block(it.actions());
         call(it.handlers());
       }
       case Action.Observe it -> {
-        put(8);
+        put(7);
         call(it.call());
       }
       case Action.Idle it -> {
-        put(9);
+        put(8);
         block(it.actions());
       }
     }
@@ -161,9 +151,6 @@ final class ScriptTable {
       case Operand.Constant it -> put(0, 0, it.value());
       case Operand.Parameter it -> put(1, it.index(), it.plus());
       case Operand.Slot it -> put(2, it.address().index(), it.address().plus());
-      case Operand.Element it ->
-          put(it.passing().bytes() == 0 ? 5 : it.counts() ? 4 : 3, it.row().index(), it.bytes());
-      case Operand.Times _ -> put(6, 0, 0);
     }
   }
 

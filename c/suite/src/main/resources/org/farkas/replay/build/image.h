@@ -132,14 +132,8 @@ static uint32_t farkas_splice(const struct farkas_field *field, uint32_t at, uin
   *(farkas_count *)(farkas_image + field->length_offset) = now;
   for (uint32_t i = 0; now != length && i < farkas_length_count; i++) {
     const struct farkas_field *number = &farkas_fields[farkas_lengths[i]];
-    if (&farkas_fields[number->length_of - 1] != field) {
-      continue;
-    }
-    if (number->capacity == 0) {
+    if (&farkas_fields[number->length_of - 1] == field) {
       farkas_set(number, 0, now);
-    } else { /* a parallel sequence, such as the arguments of a sequence of calls */
-      *(farkas_count *)(farkas_image + number->length_offset) = length;
-      farkas_splice(number, at, removed, added);
     }
   }
   return added;

@@ -13,7 +13,7 @@ enum farkas_trait {
 enum {
   farkas_most_values = 400, farkas_most_value_bytes = 400, farkas_most_argument_bytes = 1072, farkas_most_numbers = 32,
   farkas_most_depth = 5, farkas_most_roots = 512, farkas_most_owned = 32, farkas_most_stubs = 512,
-  farkas_logged_calls = 8, farkas_path_bytes = 1024, farkas_round_shift = 18 /* as in CallHistory */
+  farkas_logged_calls = 8, farkas_path_bytes = 1024
 };
 
 /* It is mapped, so that the search for leaks does not find it. */
@@ -223,11 +223,6 @@ static void farkas_observe_step(int step) {
     for (int i = 0; i < farkas_seen->stub_count; i++) farkas_seen->stubs[i].earlier = farkas_seen->stubs[i].calls;
     farkas_log_calls("calls before");
   }
-}
-
-/* The result of a preparing call. Tests make more than two repetitions in a loop, without checks. */
-void __farkas_observe_earlier(int step, const void *value, size_t size) {
-  if (farkas_test_runs && step >> farkas_round_shift < 2) farkas_event("earlier", step, "", value, size);
 }
 
 /* Follows the test's last call, while its objects exist. */

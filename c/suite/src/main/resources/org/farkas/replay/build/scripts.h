@@ -3,32 +3,22 @@
  * words. ActionWriter gives the machine the same meaning, so each confirmed run compares the two.
  *
  * A block is its length and its actions. An action is its length, its kind and its parts. A length
- * counts its own word. Exceptions pass through these functions.
+ * counts its own word. A scope holds the parameters of a script or routine.
+ * Exceptions pass through these functions.
  */
 
 enum farkas_script_action {
   farkas_do_call, farkas_do_run, farkas_do_copy, farkas_do_choose, farkas_do_bound, farkas_do_begin,
-  farkas_do_history, farkas_do_guard, farkas_do_observe, farkas_do_idle
+  farkas_do_guard, farkas_do_observe, farkas_do_idle
 };
 
 /* An operand has three words: its kind, the index of a parameter, and a number. */
-enum farkas_operand {
-  farkas_from_number, farkas_from_parameter, farkas_from_slot, farkas_from_element, farkas_from_counter,
-  farkas_from_element_address, farkas_from_times
-};
-
-/* As in CallHistory. */
-enum { farkas_most_history_calls = 2100, farkas_step_position = 12, farkas_step_round = 18 };
+enum farkas_operand { farkas_from_number, farkas_from_parameter, farkas_from_slot };
 
 enum { farkas_storage_margin = 64 };
 
 /* Takes the arguments of a thunk from an array, and calls it. */
 typedef void *(*farkas_adapter)(const void *thunk, const uint64_t *arguments);
-
-struct farkas_scope {
-  const uint64_t *parameters;
-  unsigned position, round, times, counts; /* of a history */
-};
 
 /* The script that runs. */
 static struct {
@@ -36,10 +26,10 @@ static struct {
   const void *const *symbols;
   int observed;
   const int *guarded;
-  const struct farkas_scope *guarded_scope;
+  const uint64_t *guarded_scope;
 } farkas_script;
 
-static void farkas_run_block(const int *block, const struct farkas_scope *scope);
+static void farkas_run_block(const int *block, const uint64_t *scope);
 
 static uint64_t farkas_bits_at(const void *address, int bytes) {
   return bytes == 1 ? *(const uint8_t *)address
@@ -48,25 +38,20 @@ static uint64_t farkas_bits_at(const void *address, int bytes) {
                       : *(const uint64_t *)address;
 }
 
-static uint64_t farkas_operand(const int *operand, const struct farkas_scope *scope) {
+static uint64_t farkas_operand(const int *operand, const uint64_t *scope) {
   int number = operand[2];
   if (operand[0] == farkas_from_number) return number;
-  if (operand[0] == farkas_from_times) return scope->times;
-  uint64_t parameter = scope->parameters[operand[1]];
+  uint64_t parameter = scope[operand[1]];
   if (operand[0] == farkas_from_parameter) return parameter + number;
-  const char *start = (const char *)(uintptr_t)parameter;
-  if (operand[0] == farkas_from_slot) return *(const uintptr_t *)(start + number);
-  if (operand[0] == farkas_from_counter && scope->counts) return scope->round;
-  const char *element = start + scope->position * number;
-  return operand[0] == farkas_from_element_address ? (uintptr_t)element : farkas_bits_at(element, number);
+  return *(const uintptr_t *)((const char *)(uintptr_t)parameter + number);
 }
 
-static void *farkas_address_in(const int *operand, const struct farkas_scope *scope) {
+static void *farkas_address_in(const int *operand, const uint64_t *scope) {
   return (void *)(uintptr_t)farkas_operand(operand, scope);
 }
 
 /* The parts: the adapter, the thunk, the address of the result's slot or 0, and the arguments. */
-static __attribute__((noinline)) void farkas_call_thunk(const int *parts, const struct farkas_scope *scope) {
+static __attribute__((noinline)) void farkas_call_thunk(const int *parts, const uint64_t *scope) {
   uint64_t arguments[parts[5] + 1];
   for (int i = 0; i < parts[5]; i++) arguments[i] = farkas_operand(parts + 6 + 3 * i, scope);
   void **slot = farkas_address_in(parts + 2, scope);
@@ -78,15 +63,14 @@ static __attribute__((noinline)) void farkas_call_thunk(const int *parts, const 
 }
 
 /* The parts: the place of the routine's block, and the arguments. */
-static void farkas_run_routine(const int *parts, const struct farkas_scope *scope) {
+static void farkas_run_routine(const int *parts, const uint64_t *scope) {
   uint64_t arguments[parts[1] + 1];
   for (int i = 0; i < parts[1]; i++) arguments[i] = farkas_operand(parts + 2 + 3 * i, scope);
-  struct farkas_scope own = {arguments, 0, 0, 0, 0};
-  farkas_run_block(farkas_script.words + parts[0], &own);
+  farkas_run_block(farkas_script.words + parts[0], arguments);
 }
 
 /* The parts: the selector, the cases with their values and blocks, and the default block. */
-static const int *farkas_chosen_block(const int *parts, const struct farkas_scope *scope) {
+static const int *farkas_chosen_block(const int *parts, const uint64_t *scope) {
   uint64_t selector = farkas_operand(parts, scope);
   const int *at = parts + 4;
   for (int left = parts[3]; left > 0; left--) {
@@ -99,27 +83,6 @@ static const int *farkas_chosen_block(const int *parts, const struct farkas_scop
   return at;
 }
 
-/* The parts: the call, its repetitions, the length, and the choices, each with "once" and a block. */
-static void farkas_follow_history(const int *parts, const uint64_t *parameters) {
-  struct farkas_scope scope = {parameters, 0, 0, 0, 0};
-  uint64_t used = 0;
-  for (unsigned total = 0; scope.position < (unsigned)parts[6]; scope.position++) {
-    uint64_t index = farkas_operand(parts, &scope) - 1;
-    if (index >= (uint64_t)parts[7]) return;
-    const int *choice = parts + 8;
-    for (uint64_t i = 0; i < index; i++) choice += 1 + choice[1];
-    int given = (short)farkas_operand(parts + 3, &scope);
-    scope.times = given < 0 ? -given : given;
-    if (scope.times == 0 || total + scope.times > farkas_most_history_calls) scope.times = 1;
-    total += scope.times;
-    scope.counts = given < 0 && scope.times > 1;
-    for (scope.round = 0; scope.round < scope.times && !(choice[0] && (used >> index & 1)); scope.round++) {
-      used |= (uint64_t)1 << index;
-      farkas_run_block(choice + 1, &scope);
-    }
-  }
-}
-
 #ifdef FARKAS_OBSERVE
 #define farkas_is_recorded() (farkas_test_runs && farkas_script.observed)
 #define farkas_skips_idle() (farkas_is_recorded() && farkas_recording->skips_idle)
@@ -129,7 +92,7 @@ static void farkas_follow_history(const int *parts, const uint64_t *parameters) 
 #define farkas_observe_step(step) ((void)0)
 #endif
 
-static void farkas_run_block(const int *block, const struct farkas_scope *scope) {
+static void farkas_run_block(const int *block, const uint64_t *scope) {
   for (const int *action = block + 1; action < block + *block; action += *action) {
     const int *parts = action + 2;
     switch ((enum farkas_script_action)action[1]) {
@@ -138,10 +101,9 @@ static void farkas_run_block(const int *block, const struct farkas_scope *scope)
       case farkas_do_copy: *(void **)farkas_address_in(parts + 3, scope) = farkas_address_in(parts, scope); break;
       case farkas_do_choose: farkas_run_block(farkas_chosen_block(parts, scope), scope); break;
       case farkas_do_bound: __builtin_trap();
-      case farkas_do_history: farkas_follow_history(parts, scope->parameters); break;
       case farkas_do_begin: {
         int *step = farkas_address_in(parts, scope);
-        *step = farkas_operand(parts + 3, scope) | scope->position << farkas_step_position | scope->round << farkas_step_round;
+        *step = farkas_operand(parts + 3, scope);
         if (farkas_is_recorded()) farkas_observe_step(*step);
         break;
       }
@@ -198,7 +160,6 @@ void __farkas_run_script(const int *words, const void *const *symbols, int place
   farkas_script.words = words;
   farkas_script.symbols = symbols;
   farkas_script.observed = words[0];
-  struct farkas_scope scope = {parameters, 0, 0, 0, 0};
-  farkas_run_block(at, &scope);
+  farkas_run_block(at, parameters);
   __farkas_return(outcome, head[0]);
 }

@@ -21,7 +21,7 @@ class CppScriptsTest extends CppFixture {
        public:
         void add(long long n, bool b, double d) { if (n > -5 && n < 99) n_ += n; b_ = b; d_ = d; }
         void put(signed char c, P p, E) { if (c < -3 && p.x > 2) n_ = -7; }
-        int f(long double l, short s) const { if (n_ == -7 && s < -9) return 1; if (n_ > 900 && b_ && d_ < -1) return 2; return l > 3 ? 3 : 4; }
+        int f(long double l, short s) const { if (n_ == -7 && s < -9) return 1; if (n_ > 150 && b_ && d_ < -1) return 2; return l > 3 ? 3 : 4; }
       #ifdef ASM
         void w() { __asm__ volatile("wfi"); }
       #endif
@@ -32,7 +32,7 @@ class CppScriptsTest extends CppFixture {
   @ParameterizedTest
   @ValueSource(strings = {"-std=c++17", "-std=c++11 -fno-exceptions -fno-rtti -DASM"})
   @InTier(Tier.GATE)
-  void historiesPassEveryKindOfValue(String flags) throws IOException {
+  void earlierCallsPassEveryKindOfValue(String flags) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(

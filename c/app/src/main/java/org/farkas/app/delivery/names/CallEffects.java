@@ -27,7 +27,6 @@ import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.constants.ValueSlot;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.entries.Preparation;
 import org.farkas.source.tree.Expression.NotNull;
 import org.farkas.testcase.Effect;
@@ -37,7 +36,7 @@ import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
-import org.farkas.testcase.calls.HistoryInputs;
+import org.farkas.testcase.calls.EarlierCalls;
 import org.farkas.testcase.calls.PreparedInputs;
 import org.farkas.testcase.calls.Repetitions;
 import org.jspecify.annotations.NullMarked;
@@ -168,7 +167,7 @@ final class CallEffects {
     if (thrown > 0) {
       List<String> types = entry.exceptions();
       CType.Field step = member(CppEntry.STEP);
-      long last = returned.bits(step.offsetBits(), CallHistory.POSITION_SHIFT);
+      long last = returned.bits(step.offsetBits(), bitsOf(step.type()));
       boolean own = last == entry.unit().id() || entry.unit().form() == CppCall.Form.VALUE;
       String verb = own ? "throws" : "set-up throws";
       return Optional.of(thrown > types.size() ? verb : verb + " " + types.get(thrown - 1));
@@ -382,10 +381,10 @@ final class CallEffects {
         || !(entry.unit().arguments().getFirst() instanceof CppArgument.Instance object)) {
       return Optional.empty();
     }
-    return object.recipes().getFirst().preparation().stream()
-        .flatMap(step -> HistoryInputs.of(step, inputs).stream())
-        .flatMap(history -> history.made().reversed().stream())
+    return object.recipes().getFirst().preparation().reversed().stream()
+        .filter(CppArgument.Step::isEarlier)
+        .flatMap(step -> EarlierCalls.chosen(step, inputs).stream())
         .findFirst()
-        .map(made -> made.call().callee());
+        .map(CppCall::callee);
   }
 }

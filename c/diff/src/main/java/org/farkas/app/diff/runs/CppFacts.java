@@ -79,8 +79,7 @@ record CppFacts(FunctionInfo function, InputVector inputs, NativeRun run) {
       }
     }
     RecordedRun recorded =
-        new RecordedRun(
-            events, new RecordedRun.Names(roots, Map.of(), Optional.empty()), new HashMap<>());
+        new RecordedRun(events, new RecordedRun.Names(roots, Optional.empty()), new HashMap<>());
     Map<String, Fact> facts = new LinkedHashMap<>();
     roots.forEach(
         (root, name) ->

@@ -56,11 +56,11 @@ public sealed interface CallForm {
   record Collected(CallForm call) implements CallForm {}
 
   /**
-   * The operand at a position is a vector, which gives the call its {@code argc} and {@code argv}.
+   * The operand at a position, most often a vector, gives the call two arguments.
    *
-   * @param type that of {@code argv}
+   * @param first like the second, an expression in which {@code $0} stands for that operand
    */
-  record WithWords(CallForm call, int position, String type) implements CallForm {}
+  record Spread(CallForm call, int position, String first, String second) implements CallForm {}
 
   /** An expression in which {@code $n} stands for an operand. */
   record Template(String code) implements CallForm {}
@@ -102,11 +102,11 @@ public sealed interface CallForm {
                       Matcher.quoteReplacement(
                           all.get(Integer.parseInt(it.group(1))).beforeBracket()));
       case Collected(CallForm call) -> "farkas_elements(" + call.text(all) + ")";
-      case WithWords(CallForm call, int position, String type) -> {
+      case Spread(CallForm call, int position, String first, String second) -> {
         List<Operand> spread = new ArrayList<>(all);
-        Operand words = all.get(position);
-        spread.set(position, new Operand("int(%s() - 1)".formatted(words.member("size"))));
-        spread.add(position + 1, new Operand("(%s)%s()".formatted(type, words.member("data"))));
+        List<Operand> vector = List.of(all.get(position));
+        spread.set(position, new Operand(new Template(first).text(vector)));
+        spread.add(position + 1, new Operand(new Template(second).text(vector)));
         yield call.text(spread);
       }
       case Lambda(String code) -> "(" + code + ")";
@@ -132,7 +132,7 @@ public sealed interface CallForm {
     return switch (this) {
       case Function _, Method _, Assignment _, Template _, Collected _ -> true;
       case Plain.INVOCATION, Plain.DELETION -> true;
-      case WithWords it -> it.call.standsAlone();
+      case Spread it -> it.call.standsAlone();
       case Operator(String sign) ->
           sign.endsWith("=") && !List.of("==", "!=", "<=", ">=").contains(sign);
       case Field _, Allocation _, Range _, Lambda _, Plain _ -> false;

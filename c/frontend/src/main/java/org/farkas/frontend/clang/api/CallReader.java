@@ -117,6 +117,7 @@ record CallReader(TranslationUnit unit, ValueReader values) {
         .boxed()
         .flatMap(count -> call(function, place, all.subList(0, count)).stream())
         .map(it -> CommandLines.joined(it, values))
+        .flatMap(new ObjectArrays(values)::forms)
         .toList();
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.api;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,17 +27,8 @@ final class CommandLines {
           // Another such pair is often a code and an output for its message.
           && all.get(i + 1).name().matches("(?i).*(arg|word).*|av")
           && words.matches("(const )?char \\*(const )?\\*")) {
-        List<Value> parameters = new ArrayList<>(all);
-        parameters.subList(i, i + 2).clear();
-        parameters.add(i, values.commandLine());
-        return new Call(
-            call.name(),
-            call.kind(),
-            new CallForm.WithWords(call.form(), i, words),
-            parameters,
-            call.result(),
-            call.overloaded(),
-            call.hasMutableTwin());
+        return call.spreading(
+            i, values.commandLine(), "int($0.size() - 1)", "(%s)$0.data()".formatted(words));
       }
     }
     return call;

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.api;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -119,6 +120,21 @@ public record CppInterface(
 
     static Call setUp(String name, CallForm form, Value result, Value... parameters) {
       return new Call(name, Kind.SET_UP, form, List.of(parameters), result, true, false);
+    }
+
+    /** The same call, in which one value gives the argument at a position and the next one. */
+    Call spreading(int position, Value source, String first, String second) {
+      List<Value> all = new ArrayList<>(parameters);
+      all.subList(position, position + 2).clear();
+      all.add(position, source);
+      return new Call(
+          name,
+          kind,
+          new CallForm.Spread(form, position, first, second),
+          all,
+          result,
+          overloaded,
+          hasMutableTwin);
     }
 
     /** Whether it is a {@code new} expression, whose result is never null. */

@@ -24,6 +24,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -77,11 +78,30 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
             .toList();
     return !used.isEmpty()
         ? used
-        : usual(template, Math.max(1, deduced), types).stream()
+        : usual(template, Math.max(writtenCount(template), deduced), types).stream()
             .flatMap(it -> substituted(template, types, it).stream())
             .flatMap(it -> probe(template, owner, it))
             .limit(MAX_USUAL)
             .toList();
+  }
+
+  /** Callers write the first argument, and the enumerators that follow it. */
+  private int writtenCount(CXCursor template) {
+    return 1
+        + (int)
+            parameters(template).stream()
+                .skip(1)
+                .takeWhile(it -> !enumerators(it).isEmpty())
+                .count();
+  }
+
+  /** The values of a parameter whose type is an enumeration; else none. */
+  private List<String> enumerators(AstNode parameter) {
+    return parameter.kind() == CXCursor_NonTypeTemplateParameter
+            && calls.values().number(parameter.canonicalType()).orElse(null)
+                instanceof CType.Enumeration type
+        ? type.constants().stream().map(CType.EnumConstant::name).toList()
+        : List.of();
   }
 
   private List<AstNode> parameters(CXCursor template) {
@@ -151,9 +171,11 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
     return needs;
   }
 
-  private static List<String> choices(AstNode parameter, int index, List<String> types) {
+  private List<String> choices(AstNode parameter, int index, List<String> types) {
     Pattern timePoint = Pattern.compile("time_point<[^<>]*, type-parameter-\\d+-" + index + ">");
-    if (parameter.kind() == CXCursor_NonTypeTemplateParameter) {
+    if (!enumerators(parameter).isEmpty()) {
+      return enumerators(parameter);
+    } else if (parameter.kind() == CXCursor_NonTypeTemplateParameter) {
       boolean isSize = types.stream().anyMatch(it -> it.contains("value-parameter-0-" + index));
       return isSize ? List.of("3", "4") : List.of("0", "1");
     } else if (types.stream().anyMatch(timePoint.asPredicate())) {

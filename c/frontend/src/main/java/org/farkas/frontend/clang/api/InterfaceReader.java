@@ -102,6 +102,7 @@ final class InterfaceReader {
     if (values.hasCommandLines) {
       standard.addCommandLines();
     }
+    new ObjectArrays(values).addVectors(calls, classes);
     List<CXType> own =
         values.met.stream()
             .filter(it -> it.kind() == CXType_Record && !Cursors.inSystemHeader(it))

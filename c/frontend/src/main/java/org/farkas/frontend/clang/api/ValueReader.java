@@ -20,6 +20,7 @@ import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,10 @@ final class ValueReader {
   final SequencedMap<String, Long> constants = new LinkedHashMap<>();
 
   boolean hasCommandLines;
+
+  /** The classes of which some call takes an array. */
+  final Set<String> arrayElements = new LinkedHashSet<>();
+
   private final TranslationUnit unit;
   private final CTypeReader plain;
   private final Predicate<CXType> isMoveOnly;

@@ -63,7 +63,6 @@ import org.farkas.source.PointeeTypes;
 import org.farkas.source.SourceModel;
 import org.farkas.source.WeakDefinitions;
 import org.farkas.source.constants.NamedConstants;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.cpp.CppDoubles;
 import org.farkas.source.cpp.UnhashedText;
 import org.farkas.source.entries.EntryRequest;
@@ -294,7 +293,7 @@ public final class CppSource {
   }
 
   private String entries(FileHarness harness) {
-    StringBuilder text = new StringBuilder("\n" + CallHistory.DEFINITION + "\n");
+    StringBuilder text = new StringBuilder("\n");
     for (FunctionInfo function : units.functions()) {
       function
           .cpp()

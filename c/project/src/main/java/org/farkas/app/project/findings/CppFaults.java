@@ -12,9 +12,8 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.cpp.HiddenAccess;
-import org.farkas.testcase.calls.HistoryInputs;
+import org.farkas.testcase.calls.EarlierCalls;
 import org.farkas.testcase.cpp.PrivateInputs;
 import org.jspecify.annotations.NullMarked;
 
@@ -97,13 +96,13 @@ record CppFaults(Finding finding, FunctionInfo unit, CppEntry entry) {
     if (object.selector() < 0) {
       return 0;
     }
-    int id = HistoryInputs.parameter(finding.inputs(), object.selector()).id();
+    int id = finding.inputs().parameter(object.selector()).id();
     return finding.inputs().values().get(id).bits(0, Byte.SIZE);
   }
 
   private boolean makesEarlierCalls() {
-    return CallHistory.of(unit).stream()
-        .anyMatch(each -> new HistoryInputs(each, finding.inputs()).size() > 0);
+    return EarlierCalls.of(unit).stream()
+        .anyMatch(each -> EarlierCalls.chosen(each, finding.inputs()).isPresent());
   }
 
   /** Whether the fault is in a call that builds or destroys the unit's objects. */

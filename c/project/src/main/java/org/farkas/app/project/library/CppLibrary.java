@@ -1,12 +1,10 @@
 package org.farkas.app.project.library;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,16 +23,12 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
-import org.farkas.base.Shell;
-import org.farkas.emit.confine.Confinement;
 import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.OtherFile;
-import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.frontend.clang.api.ParsedHeaders;
-import org.farkas.frontend.clang.instrument.HitMarks;
 import org.farkas.job.Suggestions;
 import org.farkas.library.api.CppCallOrders;
 import org.farkas.library.api.LibraryApi;
@@ -43,7 +37,6 @@ import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.InstalledLibraries;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
-import org.farkas.library.engine.MarkedPreamble;
 import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.engine.ThunkObject;
 import org.farkas.library.text.CppSupport;
@@ -51,7 +44,6 @@ import org.farkas.library.text.InstalledText;
 import org.farkas.library.text.LibraryCalls;
 import org.farkas.library.text.LinkedCppSuite;
 import org.farkas.library.text.RowSheet;
-import org.farkas.library.text.Statements;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
@@ -68,31 +60,23 @@ final class CppLibrary extends OpenLibrary {
   /** For a framework that this run has not compiled. */
   private static final long FRAMEWORK_MILLIS = 3_500;
 
-  /** Each finding runs in a child. Only the objects of a test lie in the checked heap. */
-  private static final String CHECKED_CHILDREN =
-      """
-      #include <pthread.h>
-      extern "C" void __farkas_test(int);
-      int farkas_checks_children = pthread_atfork(0, 0, [] { __farkas_test(1); });
-      """;
-
   final CppHeaders exposed;
   final Choices choices;
   private final UsageExamples examples;
   private final ThunkObject thunks;
   private final LibraryProgram program;
   private final LibraryProgram measured;
-  private final List<String> markedPreamble;
+  private final List<String> meterFlags;
   private final Map<String, String> uncallable = new TreeMap<>();
-  private final LinkedCppSuite suite;
+  final LinkedCppSuite suite;
   private final List<String> plainObjects;
-  private final Optional<MeasuredSource> measuredHeaders;
+  private final MarkedHeaders markedHeaders;
   private final long frameworkMillis;
   private final long openingMillis;
-  private final Set<String> externals;
+  final Set<String> externals;
 
   /** The flags for the shared libraries of this machine that it calls. */
-  private final List<String> installed = new ArrayList<>();
+  final List<String> installed = new ArrayList<>();
 
   /** A framework, and how long its header takes to compile. */
   private record Framework(Optional<TestFramework> kind, long millis) {}
@@ -133,11 +117,11 @@ final class CppLibrary extends OpenLibrary {
             : CppHeaders.of(own, ofFixtures, flagsOfCalls(), texts, context);
     CppHeaders.Read read;
     // Most often all headers compile, so their decisions are read beside their calls.
-    try (Background<Optional<MeasuredSource>> ahead =
+    try (Background<MarkedHeaders> ahead =
         Background.start("headers", () -> context.run(this::readHeaders, chosen))) {
       read = chosen.read(flagsOfCalls(), callers(texts), context);
       this.exposed = read.exposed();
-      this.measuredHeaders = exposed.equals(chosen) ? ahead.result() : readHeaders(exposed);
+      this.markedHeaders = exposed.equals(chosen) ? ahead.result() : readHeaders(exposed);
     }
     DebugLog.log("the headers of %s are read", unit);
     files.removeIf(it -> exposed.has(context.root().resolve(it.source().file())));
@@ -158,7 +142,7 @@ final class CppLibrary extends OpenLibrary {
           ThunkObject.compile(
               declared.without(restricted(declared, choices.wanted)),
               examples,
-              markedHeaders(),
+              markedHeaders.forThunks(LibraryFile.endSlot(files), flagsOfCalls()),
               context.newFolder());
       noteUncallable(declared);
       if (!thunks.lostFunctions().isEmpty() && !isInternal()) {
@@ -184,7 +168,7 @@ final class CppLibrary extends OpenLibrary {
       // thunks.
       this.measured =
           isInternal() ? program.without(thunks.object(), context.newFolder()) : program;
-      this.markedPreamble = markedPreamble();
+      this.meterFlags = markedHeaders.flagsForMeter(thunks, flagsOfCalls(), context.newFolder());
       // Stored suites number the stubs for their sources first.
       List<String> missing =
           undefined.stream()
@@ -220,28 +204,6 @@ final class CppLibrary extends OpenLibrary {
     thunks.lostFunctions().forEach(it -> uncallable.put(it, "its calls do not compile"));
   }
 
-  /** No flags unless the suite would have unmarked copies of functions. */
-  private List<String> markedPreamble() throws IOException {
-    Optional<MeasuredSource> source =
-        measuredHeaders.filter(
-            it ->
-                isInternal()
-                    || it.model().functions().stream()
-                        .anyMatch(MeasuredSource.Definition::internal));
-    if (source.isEmpty()) {
-      return List.of();
-    }
-    Set<Path> included = new LinkedHashSet<>(LibraryFile.headersIn(source.get().text()));
-    included.addAll(exposed.headers());
-    included.addAll(exposed.sources());
-    return MarkedPreamble.flags(
-        source.get(),
-        thunks.object().marked().orElseThrow(),
-        included,
-        Stream.concat(flagsOfCalls().stream(), flagsBesideMarks().stream()).toList(),
-        context.newFolder());
-  }
-
   private ParsedHeaders.Callers callers(ProjectTexts texts) {
     List<Path> committed =
         Stream.of(".cpp", ".h")
@@ -252,36 +214,12 @@ final class CppLibrary extends OpenLibrary {
     return new ParsedHeaders.Callers(texts.callers(), texts.cppCallers(), committed);
   }
 
-  private Optional<MeasuredSource> readHeaders(CppHeaders headers) throws IOException {
-    boolean mutates =
-        context.options().writesSuites()
-            && options.work().strengthen()
-            && headers.sources().isEmpty();
-    return MeasuredSource.read(
-        new MeasuredSource.Request(
-            Files.writeString(
-                context.newFolder().resolve("headers.cpp"), headers.preamble(it -> it)),
-            Language.CPP,
-            forTests(LibraryFile.checkedFlags(own.getFirst().source(), context)),
-            options.criterion().onRequest(),
-            context.sources().measured(),
-            false,
-            mutates ? MeasuredSource.Mutated.ALL : MeasuredSource.Mutated.NOTHING),
-        context.newFolder());
-  }
-
-  /** The public headers with the marks of their decisions. */
-  private ThunkObject.Headers markedHeaders() {
-    int firstSlot = LibraryFile.endSlot(files);
-    return measuredHeaders
-        .map(
-            it ->
-                ThunkObject.Headers.marked(
-                    it, new LibraryObject.Marked(it.model(), new HitMarks(it.model()), firstSlot)))
-        .orElseGet(
-            () ->
-                new ThunkObject.Headers(
-                    exposed.preamble(it -> it), flagsOfCalls(), Optional.empty()));
+  private MarkedHeaders readHeaders(CppHeaders headers) throws IOException {
+    return MarkedHeaders.read(
+        headers,
+        forTests(LibraryFile.checkedFlags(own.getFirst().source(), context)),
+        options,
+        context);
   }
 
   private static CppInterface withFixtures(
@@ -374,10 +312,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   SuiteBuild measuring(SuiteBuild build, Set<String> words) {
-    return build
-        .withObjects(measured.meter(words::contains), true)
-        .withPartFlags(
-            Stream.concat(flagsBesideMarks().stream(), markedPreamble.stream()).toList());
+    return build.withObjects(measured.meter(words::contains), true).withPartFlags(meterFlags);
   }
 
   @Override
@@ -397,7 +332,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   List<String> flagsBesideMarks() {
-    return measuredHeaders.map(MeasuredSource::overlay).orElse(List.of());
+    return markedHeaders.overlay();
   }
 
   private List<String> linkFlags() {
@@ -448,7 +383,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   Optional<Mutable> mutableHeaders() {
-    return measuredHeaders.map(it -> new Mutable(thunks.object(), it, thunks.text()));
+    return markedHeaders.source().map(it -> new Mutable(thunks.object(), it, thunks.text()));
   }
 
   @Override
@@ -486,7 +421,7 @@ final class CppLibrary extends OpenLibrary {
     return program.engine(List.of(), toolchain);
   }
 
-  private List<SuiteBuild.Part> sources() {
+  List<SuiteBuild.Part> sources() {
     return plainSources().stream().map(PlainObjects.Source::part).toList();
   }
 
@@ -517,10 +452,15 @@ final class CppLibrary extends OpenLibrary {
     return plainObjects;
   }
 
+  /** Those for the file with the tests. Their paths start at its folder. */
+  List<String> flagsOfSuite() {
+    return forTests(suiteFlags(own.getFirst()));
+  }
+
   private SuiteBuild build(String file, List<String> more, List<String> libraries) {
     return SuiteBuild.ofCpp(
             file,
-            Stream.concat(forTests(suiteFlags(own.getFirst())).stream(), more.stream()).toList(),
+            Stream.concat(flagsOfSuite().stream(), more.stream()).toList(),
             sources(),
             Stream.concat(libraries.stream(), linkFlags().stream()).toList(),
             false)
@@ -566,47 +506,12 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   String printCalls(SequencedMap<String, LibraryCalls> tests) {
-    boolean opensFiles = externals.stream().anyMatch(Externals::opensFiles);
-    List<LinkedCppSuite.Body> bodies =
-        tests.entrySet().stream()
-            .map(
-                it ->
-                    new LinkedCppSuite.Body(
-                        it.getKey(),
-                        RowSheet.indented(
-                            Statements.of(api(), it.getValue().inFolderIf(opensFiles))),
-                        true))
-            .toList();
-    String program = "findings_" + unit;
-    String command =
-        Stream.of(
-                List.of("c++", "-g", "-w", "-fsanitize=address,undefined"),
-                forTests(suiteFlags(own.getFirst())),
-                List.of(program + ".cpp"),
-                sources().stream().map(SuiteBuild.Part::source).toList(),
-                List.of(Confinement.OBJECT),
-                installed,
-                List.of("-o", program))
-            .flatMap(List::stream)
-            .map(Shell::word)
-            .collect(Collectors.joining(" "));
-    return LibraryCalls.asBytes(suite.findings(api().cpp().orElseThrow(), bodies, command));
+    return new CppFindings(this).print(tests);
   }
 
   @Override
   Path buildChecked(String calls) throws IOException {
-    Path file =
-        Files.writeString(
-            context.newFolder().resolve("calls.cpp"),
-            calls + CHECKED_CHILDREN,
-            StandardCharsets.ISO_8859_1);
-    List<String> flags = new ArrayList<>(flagsOfCalls());
-    flags.addAll(flagsBesideMarks());
-    flags.addAll(List.of("-iquote", context.tests().toString(), projectFlag()));
-    return program.link(
-        LibraryObject.compile(file, flags, file.resolveSibling("calls.o")).object(),
-        program.meter(_ -> true),
-        toolchain);
+    return new CppFindings(this).build(calls);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.BuildTarget.Kind;
 import org.farkas.app.project.sources.PlainFolder;
@@ -34,6 +35,8 @@ public final class FileRoles {
       Pattern.compile("(?i)vendors?|extern(als?)?|deps|dependencies|subprojects|contrib");
 
   private static final Pattern BUNDLED_FOLDER = Pattern.compile("(?i)bundled|extern(als?)?|deps");
+  private static final Pattern JOINED_FOLDER =
+      Pattern.compile("(?i)single[-_]?(include|header)s?|amalgam\\w*");
   private static final Pattern LICENCE =
       Pattern.compile("(?i)(licen[cs]e|copying)(\\.(txt|md|rst))?");
 
@@ -47,6 +50,7 @@ public final class FileRoles {
 
   private final Path home;
   private final Set<String> submodules;
+  private final CopiedHeaders copies;
   private final Map<Path, Boolean> buildFolders = new ConcurrentHashMap<>();
   private final Map<Path, Boolean> bundledFolders = new ConcurrentHashMap<>();
 
@@ -59,6 +63,7 @@ public final class FileRoles {
 
   public FileRoles(Path home) {
     this.home = home;
+    this.copies = new CopiedHeaders(licencesIn(home));
     this.submodules =
         SUBMODULE
             .matcher(HeaderText.of(home.resolve(".gitmodules")).text())
@@ -81,7 +86,9 @@ public final class FileRoles {
         return Optional.of(new Role(reason.get(), home.resolve(folder).normalize()));
       }
     }
-    return ofFile(file, targets).map(reason -> new Role(reason, file));
+    return ofFile(file, targets)
+        .or(() -> Optional.of(Reason.VENDORED).filter(_ -> copies.has(file)))
+        .map(reason -> new Role(reason, file));
   }
 
   private Optional<Reason> ofFolder(Path folder) {
@@ -102,6 +109,7 @@ public final class FileRoles {
             || (outer && matches(OUTER_VENDORED_FOLDER, name))
             || submodules.contains(folder.toString())
             || isBundled(folder)
+            || isJoinedCopy(folder)
         ? Optional.of(Reason.VENDORED)
         : Optional.empty();
   }
@@ -117,8 +125,21 @@ public final class FileRoles {
             folder,
             _ ->
                 matches(BUNDLED_FOLDER, String.valueOf(folder.getFileName()))
-                    || ProjectFiles.entries(home.resolve(folder)).stream()
-                        .anyMatch(it -> matches(LICENCE, String.valueOf(it.getFileName()))));
+                    || !licencesIn(home.resolve(folder)).isEmpty());
+  }
+
+  private static List<Path> licencesIn(Path folder) {
+    return ProjectFiles.entries(folder).stream()
+        .filter(it -> matches(LICENCE, String.valueOf(it.getFileName())))
+        .toList();
+  }
+
+  /** A script joins the library beside such a folder into one file. */
+  private boolean isJoinedCopy(Path folder) {
+    return matches(JOINED_FOLDER, String.valueOf(folder.getFileName()))
+        && Stream.of("include", "src")
+            .map(home.resolve(folder)::resolveSibling)
+            .anyMatch(Files::isDirectory);
   }
 
   /** A library may have a {@code self_test.c}, and a test program may compile the code it tests. */

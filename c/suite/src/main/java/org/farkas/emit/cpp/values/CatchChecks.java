@@ -16,9 +16,6 @@ public final class CatchChecks {
    * @param fatal whether every failure must end the test
    */
   public static Statement of(Statement statement, boolean fatal) {
-    if (statement instanceof Statement.Loop it) {
-      return new Statement.Loop(it.counter(), it.times(), of(it.body(), fatal));
-    }
     if (!(statement instanceof Statement.Check(String macro, List<Expression> arguments))) {
       return statement;
     }

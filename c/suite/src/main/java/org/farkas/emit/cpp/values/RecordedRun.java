@@ -14,7 +14,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.farkas.emit.cpp.values.CppRecording.Value;
 import org.farkas.plan.CppCheck;
-import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
 import org.farkas.source.tree.Expression;
 import org.farkas.testcase.FailedCheck;
@@ -34,13 +33,9 @@ public final class RecordedRun {
    * The names of one test.
    *
    * @param roots the values that it has
-   * @param earlier by its step, each preparing call whose result it may check
    * @param receiver the object of its method
    */
-  public record Names(
-      Map<Root, Expression> roots, Map<Integer, Earlier> earlier, Optional<Root> receiver) {}
-
-  public record Earlier(String name, CType type) {}
+  public record Names(Map<Root, Expression> roots, Optional<Root> receiver) {}
 
   /** A pointer that the test can free. */
   record Owned(String path, String statement) {}
@@ -102,9 +97,6 @@ public final class RecordedRun {
               .filter(new Root(event.path(), number)::equals)
               .map(names.roots()::get)
               .ifPresent(it -> addWhole(identity(it.text()), "bool", "01"));
-      case "earlier" ->
-          Optional.ofNullable(names.earlier().get(number))
-              .ifPresent(it -> addWhole(it.name(), kindOf(it.type()), event.hex()));
       case "call" -> {
         call = new ArrayList<>();
         arguments.computeIfAbsent(event.path(), _ -> new HashMap<>()).put(number, call);
@@ -175,16 +167,6 @@ public final class RecordedRun {
   /** The name of the fact that a method has returned its own object. */
   public static String identity(String receiver) {
     return "&" + CppObjects.RESULT + " == &" + receiver;
-  }
-
-  private static String kindOf(CType number) {
-    return switch (number) {
-      case CType.Enumeration it -> "[T = " + it.spelling() + "]";
-      case CType.Int it when it.isBool() -> "bool";
-      case CType.Int it when it.spelling().equals("char") -> "char";
-      case CType.Int it -> it.signed() ? "signed" : "unsigned";
-      default -> "real";
-    };
   }
 
   public boolean ended() {

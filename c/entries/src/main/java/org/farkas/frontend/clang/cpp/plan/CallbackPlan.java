@@ -26,7 +26,6 @@ import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
-import org.farkas.source.cpp.CallHistory;
 import org.jspecify.annotations.NullMarked;
 
 /** Plans the calls of the callbacks that stubs have received. */
@@ -85,10 +84,9 @@ record CallbackPlan(CppFile file, EntrySignature signature, ArgumentPlan argumen
     }
     Recipe recipe = object.recipes().getFirst();
     List<Step> steps = new ArrayList<>(recipe.preparation());
-    List<Step> beforeHistory =
-        steps.stream().filter(it -> CallHistory.of(it, signature::typeOf).isEmpty()).toList();
+    List<Step> building = steps.stream().filter(it -> !it.isEarlier()).toList();
     if (!site.isMadeBy(Cursors.name(clang_getTypeDeclaration(type)), file.uses())
-        && beforeHistory.stream()
+        && building.stream()
             .flatMap(step -> step.choices().stream())
             .noneMatch(call -> site.isMadeBy(call.callee(), file.uses()))) {
       CppArgument self = new CppArgument.Self(object.id());
@@ -100,7 +98,7 @@ record CallbackPlan(CppFile file, EntrySignature signature, ArgumentPlan argumen
       if (step.isEmpty()) {
         return Optional.empty();
       }
-      steps.add(beforeHistory.size(), step.get());
+      steps.add(building.size(), step.get());
     }
     return Optional.of(
         ObjectPlan.inVariable(

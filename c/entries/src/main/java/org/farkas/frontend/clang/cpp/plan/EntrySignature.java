@@ -131,10 +131,6 @@ public final class EntrySignature {
     return planned;
   }
 
-  CType typeOf(int parameter) {
-    return passed.get(parameter);
-  }
-
   public List<FunctionInfo.Parameter> parameters() {
     return List.copyOf(parameters);
   }

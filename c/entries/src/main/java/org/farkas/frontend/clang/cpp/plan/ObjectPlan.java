@@ -35,7 +35,6 @@ import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Use;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
-import org.farkas.source.cpp.CallHistory;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the classes that an object of one entry may have, and how the object is passed. */
@@ -47,8 +46,9 @@ public final class ObjectPlan {
   static final String OVERLAPPING = "an object of type %s that is null, or overlaps another input";
 
   /** The reason of the bound on an object's state. */
-  private static final String LONGER_HISTORY =
-      "an object state that none of the tried call sequences builds";
+  private static final String OTHER_STATE =
+      "an object state that none of the tried call sequences builds (library tests make longer"
+          + " ones; see --library on)";
 
   private static final String DERIVED = "an object of another class that is derived from %s";
 
@@ -86,7 +86,7 @@ public final class ObjectPlan {
                         type,
                         recipe,
                         !classes.isStateless(type) || !isDirect(recipe) || isDerived(recipe, type)
-                            ? LONGER_HISTORY
+                            ? OTHER_STATE
                             : classes.isClosed(type)
                                 ? ""
                                 : DERIVED.formatted(CppNames.unqualified(type))));
@@ -163,7 +163,7 @@ public final class ObjectPlan {
                     own,
                     signature.selector(place.prefix() + name),
                     recipe,
-                    LONGER_HISTORY,
+                    OTHER_STATE,
                     List.of()));
   }
 
@@ -298,12 +298,7 @@ public final class ObjectPlan {
    */
   private boolean isDirect(Recipe recipe) {
     return recipe.construction().choices().getFirst().form() == CppCall.Form.CONSTRUCTOR
-        && !hasHistory(recipe);
-  }
-
-  private boolean hasHistory(Recipe recipe) {
-    return recipe.preparation().stream()
-        .anyMatch(step -> CallHistory.of(step, signature::typeOf).isPresent());
+        && recipe.preparation().stream().noneMatch(CppArgument.Step::isEarlier);
   }
 
   private String beyond(List<Recipe> found, CXType type) {
@@ -314,14 +309,14 @@ public final class ObjectPlan {
     if (!classes.isUsers(type) && isDirect(found.getFirst())) {
       return "another value of type " + name;
     }
-    boolean histories =
+    boolean hasStates =
         classes.isUsers(type)
             && file.types().read(type).isEmpty()
             && !(classes.isStateless(type) && found.size() == 1);
     if (classes.isClosed(type)) {
-      return histories ? LONGER_HISTORY : OVERLAPPING.formatted(name);
+      return hasStates ? OTHER_STATE : OVERLAPPING.formatted(name);
     }
-    return DERIVED.formatted(name) + (classes.isStateless(type) ? "" : ", or " + LONGER_HISTORY);
+    return DERIVED.formatted(name) + (classes.isStateless(type) ? "" : ", or " + OTHER_STATE);
   }
 
   private Optional<Recipe> recipe(CXType type, int id, String name, String owner, Place place) {

@@ -102,9 +102,9 @@ final class RecipePlan {
     initialisation(type, self, name, place).ifPresent(preparation::add);
     preparation.addAll(
         new HiddenMembers(file, signature, arguments).assignments(type, self, name, place));
-    // Tests expect the history as the last step.
+
     preparation.addAll(
-        new HistoryPlan(
+        new EarlierCallPlan(
                 file,
                 signature,
                 arguments,
@@ -258,7 +258,7 @@ final class RecipePlan {
    */
   private Optional<Step> initialisation(CXType type, CppArgument self, String name, Place place) {
     for (AstNode each : classes.methods(type)) {
-      // A test of init itself starts without it; a history can still call it first.
+      // A test of init itself starts without it; an earlier call can still be one of it.
       boolean unit = place.depth() == 0 && each.spelling().equals(arguments.unit);
       if (INITIALISER.matcher(each.spelling()).matches()
           && !unit
@@ -273,7 +273,7 @@ final class RecipePlan {
         if (call.isPresent()) {
           boolean needed = leavesUnset(type, file.uses().of(each.spelling()).written());
           int selector = needed ? -1 : signature.selector(place.prefix() + name + "_initialised");
-          return Optional.of(new Step(selector, List.of(call.get()), true));
+          return Optional.of(new Step(selector, List.of(call.get()), Step.Kind.USUAL));
         }
       }
     }

@@ -1,7 +1,5 @@
 package org.farkas.frontend.clang.cpp.plan;
 
-import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
-import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isCopyAssignmentOperator;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isMoveAssignmentOperator;
 import static org.bytedeco.llvm.global.clang.clang_getResultType;
@@ -15,16 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
-import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
-import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.frontend.clang.cpp.declared.MethodRoles;
 import org.farkas.frontend.clang.cpp.declared.Registration;
@@ -33,14 +27,16 @@ import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
-import org.farkas.source.cpp.CallHistory;
 import org.jspecify.annotations.NullMarked;
 
-/** Chooses the methods that change an object before the unit gets it: a {@link CallHistory}. */
+/**
+ * Chooses the methods that may change an object before the unit gets it. A test makes at most two
+ * such calls. Longer sequences come from the library search.
+ */
 @NullMarked
-final class HistoryPlan {
+final class EarlierCallPlan {
   private static final int MOST_METHODS = 12;
-  private static final int MOST_CHOICES = 16;
+
   private static final int MOST_CALLBACKS = 4;
 
   private final CppFile file;
@@ -53,15 +49,12 @@ final class HistoryPlan {
   private final PositionPlan positions;
   private final BiFunction<AstNode, List<CppArgument>, CppCall> preparing;
 
-  /** By a type and its number among the like parameters of a method, the parameter of a row. */
-  private final Map<String, Integer> rows = new HashMap<>();
-
   /**
    * Starts a plan for one object.
    *
    * @param preparing makes the call of a method on that object
    */
-  HistoryPlan(
+  EarlierCallPlan(
       CppFile file,
       EntrySignature signature,
       ArgumentPlan arguments,
@@ -80,7 +73,7 @@ final class HistoryPlan {
   }
 
   /**
-   * One step, or none if no method matters.
+   * One step for each call, or none if no method matters.
    *
    * @param called the methods that earlier steps call, and that need no repetition
    */
@@ -100,31 +93,31 @@ final class HistoryPlan {
             .distinct()
             .filter(it -> !called.contains(it))
             .toList();
-    List<CppCall> calls = new ArrayList<>();
-    List<AstNode> withFixedArguments = new ArrayList<>();
-    for (AstNode each : methods) {
-      if (calls.size() < MOST_METHODS && signature.hasRoom()) {
-        Optional<CppCall> call = repeatable(each, name, 1, place);
-        call.ifPresent(calls::add);
-        call.filter(this::hasFixedArguments).ifPresent(_ -> withFixedArguments.add(each));
+    List<Step> steps = new ArrayList<>();
+    for (int position = 1; position <= place.calls(); position++) {
+      String stem = name + "_call" + position;
+      List<CppCall> calls = new ArrayList<>();
+      for (AstNode each : methods) {
+        if (calls.size() < MOST_METHODS && signature.hasRoom()) {
+          call(each, stem, place).ifPresent(calls::add);
+        }
+      }
+      for (Registration each : sites) {
+        callback(each, stem + "_callback" + (sites.indexOf(each) + 1), place).ifPresent(calls::add);
+      }
+      if (!calls.isEmpty()) {
+        int selector = signature.value(place.prefix() + stem, selectorOf(calls));
+        steps.add(new Step(selector, calls, Step.Kind.EARLIER));
       }
     }
-    for (Registration each : sites) {
-      callback(each, name, sites.indexOf(each) + 1, place).ifPresent(calls::add);
-    }
-    for (AstNode each : withFixedArguments) {
-      if (calls.size() < MOST_CHOICES && signature.hasRoom()) {
-        repeatable(each, name, 2, place).ifPresent(calls::add);
-      }
-    }
-    if (calls.isEmpty()) {
-      return List.of();
-    }
-    int length = CallHistory.length(place.calls());
-    int selector =
-        signature.value(place.prefix() + name + "_calls", CallHistory.calls(calls, length));
-    signature.value(place.prefix() + name + "_times", CallHistory.times(length));
-    return List.of(new Step(selector, calls));
+    return steps;
+  }
+
+  /** Random inputs prefer the enumerators of a type. */
+  private static CType selectorOf(List<CppCall> calls) {
+    List<CType.EnumConstant> names = new ArrayList<>(List.of(new CType.EnumConstant("none", 0)));
+    calls.forEach(each -> names.add(new CType.EnumConstant(each.callee(), names.size())));
+    return new CType.Enumeration("__farkas_call", CType.Int.OCTET, List.copyOf(names));
   }
 
   /** The callbacks that may change what the unit reads. A unit's own lambdas have other entries. */
@@ -137,92 +130,24 @@ final class HistoryPlan {
         .toList();
   }
 
-  private Optional<CppCall> callback(Registration site, String name, int number, Place place) {
-    List<CXType> types = site.slot().parameters();
-    Place inner = place.within(name + "_callback" + number, 0).usedBy(site.uses(file.uses()));
-    Optional<List<CppArgument>> values =
-        types.stream().allMatch(each -> number(each).isPresent())
-            ? Optional.of(addRows(new TreeMap<>(), types, name, place))
-            : arguments.lists.ofCallback(site, inner);
-    return values.map(
-        it ->
-            arguments.preparing(
-                callbacks.call(site, self, it, inner), clang_getResultType(site.slot().type())));
+  private Optional<CppCall> callback(Registration site, String name, Place place) {
+    Place inner = place.within(name, 0).usedBy(site.uses(file.uses()));
+    return arguments
+        .lists
+        .ofCallback(site, inner)
+        .map(
+            it ->
+                arguments.preparing(
+                    callbacks.call(site, self, it, inner),
+                    clang_getResultType(site.slot().type())));
   }
 
-  private static Place inner(AstNode method, String name, Place place) {
-    return place.within(name + "_" + CppNames.identifier(method.spelling()), 0);
-  }
-
-  private boolean hasFixedArguments(CppCall call) {
-    return call.arguments().stream().skip(1).anyMatch(it -> !rows.containsValue(it.parameter()));
-  }
-
-  /** A number beside a pointer is probably its length, so it does not come from a row. */
-  private Optional<CppCall> repeatable(AstNode method, String name, int variant, Place place) {
-    Place inner = inner(method, name + "_call" + variant, place);
-    List<CXType> types = CppTypes.parameters(method.cursor());
-    boolean hasRows =
-        types.stream().noneMatch(each -> each.kind() == CXType_Pointer)
-            && types.stream().anyMatch(each -> number(each).isPresent());
+  private Optional<CppCall> call(AstNode method, String name, Place place) {
+    Place inner = place.within(name + "_" + CppNames.identifier(method.spelling()), 0);
     return signature
         .attempt(() -> positions.all(method.cursor(), inner))
-        .or(
-            () ->
-                hasRows
-                    ? signature.attempt(() -> withRows(method, types, name, place, inner))
-                    : Optional.empty())
         .or(() -> arguments.of(method, inner))
         .map(values -> preparing.apply(method, values));
-  }
-
-  /** Rows are added last, when nothing can fail any more. */
-  private Optional<List<CppArgument>> withRows(
-      AstNode method, List<CXType> types, String name, Place place, Place inner) {
-    SortedMap<Integer, CppArgument> values = new TreeMap<>();
-    for (int i = 0; i < types.size(); i++) {
-      if (number(types.get(i)).isEmpty()) {
-        Optional<CppArgument> value =
-            arguments.of(
-                types.get(i),
-                CppNames.parameterName(method.cursor(), i),
-                inner.usedBy(file.uses().of(method.spelling())));
-        if (value.isEmpty()) {
-          return Optional.empty();
-        }
-        values.put(i, value.get());
-      }
-    }
-    return Optional.of(addRows(values, types, name, place));
-  }
-
-  /** Takes the arguments that are still missing from rows. */
-  private List<CppArgument> addRows(
-      SortedMap<Integer, CppArgument> values, List<CXType> types, String name, Place place) {
-    Map<String, Integer> counts = new HashMap<>();
-    for (int i = 0; i < types.size(); i++) {
-      if (!values.containsKey(i)) {
-        String spelling = CppNames.unqualified(CppTypes.referred(types.get(i)));
-        CType row =
-            CallHistory.row(number(types.get(i)).orElseThrow(), CallHistory.length(place.calls()));
-        int parameter =
-            rows.computeIfAbsent(
-                spelling + " " + counts.merge(spelling, 1, Integer::sum),
-                key ->
-                    signature.value(place.prefix() + name + "_" + CppNames.identifier(key), row));
-        values.put(i, new CppArgument.Value(parameter, spelling));
-      }
-    }
-    return List.copyOf(values.values());
-  }
-
-  /** The type of a parameter that takes a number and does not change it. */
-  private Optional<CType> number(CXType parameter) {
-    CXType value = CppTypes.referred(parameter);
-    boolean output = parameter.kind() == CXType_LValueReference && !CTypeReader.constant(value);
-    return output || CppTypes.isDependent(value) || CppNames.of(value).contains("(")
-        ? Optional.empty()
-        : file.types().number(value).filter(each -> each.sizeBytes() <= Long.BYTES);
   }
 
   /**

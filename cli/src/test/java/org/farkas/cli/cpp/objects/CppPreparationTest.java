@@ -11,49 +11,38 @@ import org.junit.jupiter.api.Test;
 
 /** How tests get C++ objects, and bring them into the states that a unit needs. */
 @WithoutLibrarySearch
-class CppHistoryTest extends ProjectFixture {
+class CppPreparationTest extends ProjectFixture {
   private static final String[] OPTIONS = {"--framework", "plain", "--", "-std=c++11"};
 
   @Test
   @InTier(Tier.ALL)
   @Unstrengthened
-  void longSequencesAreFoundAndShortened() throws Exception {
+  void earlierCallsAreFoundAndShortened() throws Exception {
     file(
         "unit.cpp",
         """
         struct Full {};
-        class Ring {
+        class Pair {
          public:
-          void push(int v) { if (n_ == 100) throw Full(); data_[n_++] = v; }
-          int level() const { if (n_ > 40 && data_[n_ - 1] / 7 == 176366) return 2; return 0; }
+          void push(int v) { if (n_ == 2) throw Full(); data_[n_++] = v; }
+          int level() const { if (n_ > 1 && data_[n_ - 1] / 7 == 176366) return 2; return 0; }
          private:
-          int data_[100] = {};
-          int n_ = 0;
-        };
-        class Set {
-         public:
-          void add(short key) {
-            for (int i = 0; i < n_; i++) if (keys_[i] == key) return;
-            if (n_ < 50) keys_[n_++] = key;
-          }
-          bool many() const { if (n_ >= 40) return true; return false; }
-         private:
-          short keys_[50] = {};
+          int data_[2] = {};
           int n_ = 0;
         };
         class Keypad {
          public:
-          void key(char c) { at_ = at_ < 5 && c == "open7"[at_] ? at_ + 1 : 0; }
+          void key(char c) { at_ = at_ < 2 && c == "o7"[at_] ? at_ + 1 : 0; }
          protected:
           int at_ = 0;
         };
         struct Lock : Keypad {
-          bool turn() const { if (at_ == 5) return true; return false; }
+          bool turn() const { if (at_ == 2) return true; return false; }
         };
         class Meter {
          public:
           void note() { n_++; }
-          int mean() const { if (n_ == 6) return 10 / (n_ - 6); return 0; }
+          int mean() const { if (n_ == 1) return 10 / (n_ - 1); return 0; }
          private:
           int n_ = 0;
         };
@@ -65,13 +54,11 @@ class CppHistoryTest extends ProjectFixture {
     assertThat(project().at("/targets/infeasible").asInt(-1)).isZero();
     assertThat(suite())
         .contains(
-            "for (int i = 0; i < 100; ++i) { object.push(0); } EXPECT_THROW",
-            "for (int i = 0; i < 40; ++i) { object.add(static_cast<short>(i)); }",
-            "Lock object{}; object.key('o'); object.key('p'); object.key('e'); object.key('n');"
-                + " object.key('7'); EXPECT_TRUE(object.turn());")
+            "object.push(0); object.push(0); EXPECT_THROW",
+            "Lock object{}; object.key('o'); object.key('7'); EXPECT_TRUE(object.turn());")
         .doesNotContainPattern("_runs\\w* ?[=;<]");
     assertThat(project().at("/findings").toString())
-        .contains("(calls: Meter object{}; object.note() 6 times; object.mean())");
+        .contains("(calls: Meter object{}; object.note(); object.mean())");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
   }
 

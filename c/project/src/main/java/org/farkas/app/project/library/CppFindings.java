@@ -1,0 +1,85 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.Shell;
+import org.farkas.emit.confine.Confinement;
+import org.farkas.library.engine.Externals;
+import org.farkas.library.engine.LibraryObject;
+import org.farkas.library.text.LibraryCalls;
+import org.farkas.library.text.LinkedCppSuite;
+import org.farkas.library.text.RowSheet;
+import org.farkas.library.text.Statements;
+import org.farkas.replay.trial.SuiteBuild;
+import org.jspecify.annotations.NullMarked;
+
+/** The program with the calls that end in a fault of a C++ library. */
+@NullMarked
+record CppFindings(CppLibrary library) {
+  /** Each finding runs in a child. Only the objects of a test lie in the checked heap. */
+  private static final String CHECKED_CHILDREN =
+      """
+      #include <pthread.h>
+      extern "C" void __farkas_test(int);
+      int farkas_checks_children = pthread_atfork(0, 0, [] { __farkas_test(1); });
+      """;
+
+  /** Its text, with one byte in each char. */
+  String print(SequencedMap<String, LibraryCalls> tests) {
+    boolean opensFiles = library.externals.stream().anyMatch(Externals::opensFiles);
+    List<LinkedCppSuite.Body> bodies =
+        tests.entrySet().stream()
+            .map(
+                it ->
+                    new LinkedCppSuite.Body(
+                        it.getKey(),
+                        RowSheet.indented(
+                            Statements.of(library.api(), it.getValue().inFolderIf(opensFiles))),
+                        true))
+            .toList();
+    return LibraryCalls.asBytes(
+        library.suite.findings(library.api().cpp().orElseThrow(), bodies, command()));
+  }
+
+  /** How the user builds it. */
+  private String command() {
+    String program = "findings_" + library.unit;
+    return Stream.of(
+            List.of("c++", "-g", "-w", "-fsanitize=address,undefined"),
+            library.flagsOfSuite(),
+            List.of(program + ".cpp"),
+            library.sources().stream().map(SuiteBuild.Part::source).toList(),
+            List.of(Confinement.OBJECT),
+            library.installed,
+            List.of("-o", program))
+        .flatMap(List::stream)
+        .map(Shell::word)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Builds such a text with the checks of the search. */
+  Path build(String calls) throws IOException {
+    LibraryContext context = library.context;
+    Path file =
+        Files.writeString(
+            context.newFolder().resolve("calls.cpp"),
+            calls + CHECKED_CHILDREN,
+            StandardCharsets.ISO_8859_1);
+    List<String> flags = new ArrayList<>(library.flagsOfCalls());
+    flags.addAll(library.flagsBesideMarks());
+    flags.addAll(List.of("-iquote", context.tests().toString(), library.projectFlag()));
+    return library
+        .program()
+        .link(
+            LibraryObject.compile(file, flags, file.resolveSibling("calls.o")).object(),
+            library.meter(),
+            library.toolchain);
+  }
+}
