@@ -29,4 +29,10 @@ public final class EarlierCalls {
     return step.chosen(
         inputs.values().get(inputs.parameter(step.selector()).id()).bits(0, Byte.SIZE));
   }
+
+  /** The inputs with another call for such a step. The calls count from 1, and 0 is none. */
+  public static InputVector choosing(CppArgument.Step step, InputVector inputs, int call) {
+    int id = inputs.parameter(step.selector()).id();
+    return inputs.withValue(id, inputs.values().get(id).withBits(0, Byte.SIZE, call));
+  }
 }

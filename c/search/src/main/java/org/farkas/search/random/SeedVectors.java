@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.farkas.search.UnitTask;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputLayout;
@@ -27,6 +28,7 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.calls.EarlierCalls;
 
 /**
  * Cheap candidates: a few regular ones (all zero, all one, extremes, full arrays of zeros), then
@@ -35,6 +37,9 @@ import org.farkas.testcase.ShapeOptions;
  */
 public final class SeedVectors {
   private static final int MOST_ARGUMENTS = 6;
+
+  /** After so many candidates, the objects of C++ get earlier calls. */
+  private static final int WITHOUT_CALLS = 12;
 
   private static final int REGULAR = 4;
   private static final PointerTarget NUMBER = new PointerTarget.Number();
@@ -80,6 +85,7 @@ public final class SeedVectors {
 
   private CursorSeeds cursors;
 
+  private List<CppArgument.Step> earlierCalls = List.of();
   private int produced;
 
   /**
@@ -150,6 +156,7 @@ public final class SeedVectors {
             random -> StreamSeeds.of(task, random),
             seed);
     seeds.cursors = new CursorSeeds(layout, guess.kin());
+    seeds.earlierCalls = EarlierCalls.of(task.function());
 
     return seeds;
   }
@@ -216,7 +223,19 @@ public final class SeedVectors {
     InputVector vector = streams.with(InputVector.of(layout, values), this::contents);
     return MainArguments.of(layout)
         .map(arguments -> arguments.with(vector, index == 0 ? 1 : random.nextInt(MOST_ARGUMENTS)))
-        .orElse(vector);
+        .orElseGet(() -> withFewCalls(vector, index));
+  }
+
+  /** Few calls make short tests. */
+  private InputVector withFewCalls(InputVector vector, int index) {
+    InputVector result = vector;
+    for (CppArgument.Step step : earlierCalls) {
+      boolean calls = index >= WITHOUT_CALLS && random.nextBoolean();
+      result =
+          EarlierCalls.choosing(
+              step, result, calls ? 1 + random.nextInt(step.choices().size()) : 0);
+    }
+    return result;
   }
 
   /** What a stream holds that a function without source gives. */

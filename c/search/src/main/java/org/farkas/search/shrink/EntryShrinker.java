@@ -22,7 +22,7 @@ public record EntryShrinker(SourceModel source, PlainValues plain, Predicate<Inp
     for (CppArgument.Step step :
         source.function(inputs.layout().function()).map(EarlierCalls::of).orElse(List.of())) {
       if (EarlierCalls.chosen(step, best).isPresent()) {
-        InputVector without = selecting(best, best.parameter(step.selector()).id(), 0);
+        InputVector without = EarlierCalls.choosing(step, best, 0);
         best = holds.test(without) ? without : best;
       }
     }
@@ -51,13 +51,14 @@ public record EntryShrinker(SourceModel source, PlainValues plain, Predicate<Inp
   public InputVector withoutPointlessCalls(InputVector inputs) {
     InputVector best = inputs;
     for (int selector : new EntryParameters(source, inputs).pointlessCalls()) {
-      InputVector without = selecting(best, selector, CppArgument.Step.SKIP);
+      InputVector without = skipping(best, selector);
       best = holds.test(without) ? without : best;
     }
     return best;
   }
 
-  private static InputVector selecting(InputVector inputs, int selector, int value) {
-    return inputs.withValue(selector, inputs.values().get(selector).withBits(0, Byte.SIZE, value));
+  private static InputVector skipping(InputVector inputs, int selector) {
+    return inputs.withValue(
+        selector, inputs.values().get(selector).withBits(0, Byte.SIZE, CppArgument.Step.SKIP));
   }
 }

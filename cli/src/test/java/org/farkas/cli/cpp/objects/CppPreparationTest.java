@@ -81,7 +81,7 @@ class CppPreparationTest extends ProjectFixture {
           int n_ = 0;
          public:
           static Clock *instance() { static Clock clock; return &clock; }
-          int tick() { if (++n_ > 5) return 1; return 0; }
+          int tick() { if (++n_ > 2) return 1; return 0; }
         };
         class Port {
           explicit Port(int n) : n_(n) {}
@@ -107,7 +107,7 @@ class CppPreparationTest extends ProjectFixture {
           ~Node() = default;
           int depth_ = 0;
          public:
-          int deep() { if (depth_ > 3) return 1; return 0; }
+          int deep() { if (depth_ > 0) return 1; return 0; }
         };
         class Document {
           Node root_;

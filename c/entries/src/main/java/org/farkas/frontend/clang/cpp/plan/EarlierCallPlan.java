@@ -1,5 +1,7 @@
 package org.farkas.frontend.clang.cpp.plan;
 
+import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isCopyAssignmentOperator;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isMoveAssignmentOperator;
 import static org.bytedeco.llvm.global.clang.clang_getResultType;
@@ -17,8 +19,10 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.frontend.clang.cpp.declared.MethodRoles;
 import org.farkas.frontend.clang.cpp.declared.Registration;
@@ -146,8 +150,48 @@ final class EarlierCallPlan {
     Place inner = place.within(name + "_" + CppNames.identifier(method.spelling()), 0);
     return signature
         .attempt(() -> positions.all(method.cursor(), inner))
+        .or(() -> signature.attempt(() -> withLiterals(method, inner)))
         .or(() -> arguments.of(method, inner))
         .map(values -> preparing.apply(method, values));
+  }
+
+  /**
+   * A constant reference to a number needs no variable. A number beside a pointer may be its
+   * length.
+   */
+  private Optional<List<CppArgument>> withLiterals(AstNode method, Place place) {
+    List<CXType> types = CppTypes.parameters(method.cursor());
+    if (types.stream().anyMatch(each -> each.kind() == CXType_Pointer)
+        || types.stream().allMatch(each -> number(each).isEmpty())) {
+      return Optional.empty();
+    }
+    Place inner = place.usedBy(file.uses().of(method.spelling()));
+    List<CppArgument> values = new ArrayList<>();
+    for (CXType each : types) {
+      String name = CppNames.parameterName(method.cursor(), values.size());
+      Optional<CppArgument> value =
+          number(each)
+              .<CppArgument>map(
+                  it ->
+                      new CppArgument.Value(
+                          signature.value(place.prefix() + name, it),
+                          CppNames.unqualified(CppTypes.referred(each))))
+              .or(() -> arguments.of(each, name, inner));
+      if (value.isEmpty()) {
+        return Optional.empty();
+      }
+      values.add(value.get());
+    }
+    return Optional.of(values);
+  }
+
+  /** The type of a parameter that takes a number and does not change it. */
+  private Optional<CType> number(CXType parameter) {
+    CXType value = CppTypes.referred(parameter);
+    boolean output = parameter.kind() == CXType_LValueReference && !CTypeReader.constant(value);
+    return output || CppTypes.isDependent(value) || CppNames.of(value).contains("(")
+        ? Optional.empty()
+        : file.types().number(value).filter(each -> each.sizeBytes() <= Long.BYTES);
   }
 
   /**
