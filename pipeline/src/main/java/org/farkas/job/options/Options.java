@@ -273,7 +273,7 @@ public final class Options {
       text("fixtures", "FILE:FUNCTION", INPUTS, LIST, PROJECT, SAME_RESULTS)
           .help("Let tests get an object from a function of yours (repeatable).");
   public static final Option<String> TOLERATE =
-      text("tolerate", "KIND:FILE:LINE", INPUTS, LIST, PROJECT, C, NOT_CPP, SAME_RESULTS)
+      text("tolerate", "KIND:FILE:LINE", INPUTS, LIST, PROJECT, C, SAME_RESULTS)
           .help(
               "Let library tests pass a fault, and count what they cover after it (repeatable).",
               "The summary names the fault that blocks most. The line and the file are optional.");

@@ -70,10 +70,13 @@ public record LibraryObject(
       List.of(
           "-gdwarf-4", "-gline-tables-only", "-fsanitize-coverage=func,inline-bool-flag,trace-cmp");
 
-  /** A C library goes on after the {@linkplain PassableFault faults} that these checks find. */
+  /** A library goes on after the {@linkplain PassableFault faults} that these checks find. */
   private static final String PASSABLE =
       "null,alignment,signed-integer-overflow,shift,nonnull-attribute,pointer-overflow,"
           + "float-cast-overflow,function,bool";
+
+  private static final List<String> PASSING =
+      List.of("-fno-sanitize-trap=" + PASSABLE, "-fsanitize-recover=" + PASSABLE);
 
   /** The headers of the iterators of maps, lists, deques, hash tables and vectors. */
   private static final List<String> ITERATORS =
@@ -196,6 +199,7 @@ public record LibraryObject(
   /** The flags for C++. The search resets the variables by their sections. */
   static List<String> ofCpp(Path scratch) throws IOException {
     List<String> flags = new ArrayList<>(OF_LIBRARY);
+    flags.addAll(PASSING);
     for (Map.Entry<String, String> each : new TreeMap<>(IGNORED).entrySet()) {
       Path list = scratch.resolve(each.getKey().replaceAll("\\W", ""));
       flags.add(each.getKey() + Files.writeString(list, each.getValue()));
@@ -234,15 +238,10 @@ public record LibraryObject(
         run(
             file,
             all,
-            List.of(
-                "-fno-sanitize-trap=" + PASSABLE,
-                "-fsanitize-recover=" + PASSABLE,
-                "-x",
-                "c",
-                "-S",
-                "-emit-llvm",
-                "-Xclang",
-                "-disable-llvm-passes"),
+            Stream.concat(
+                    PASSING.stream(),
+                    Stream.of("-x", "c", "-S", "-emit-llvm", "-Xclang", "-disable-llvm-passes"))
+                .toList(),
             code));
     String checked =
         NULL_PLUS_ZERO

@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.jspecify.annotations.NullMarked;
 
-/** Undefined behaviour after which a C program can go on. */
+/** Undefined behaviour after which a program can go on. */
 @NullMarked
 public enum PassableFault {
   SIGNED_OVERFLOW(UndefinedKind.SIGNED_OVERFLOW),

@@ -55,7 +55,6 @@ public final class CppSupport {
   /** The fakes, helpers and files that some words name. */
   static String forSuite(CppInterface cpp, Set<String> words, String project) {
     String files = FolderText.of(words, project);
-    // The C files of a library may pass such faults.
     String tolerated =
         SupportText.part("tolerated", words.contains("farkas_tolerates"))
             .replace("extern void", "extern \"C\" void");

@@ -61,7 +61,7 @@ final class CLibrary extends OpenLibrary {
 
   private final List<FunctionInfo> fixtures = new ArrayList<>();
   final LibraryExternals externals;
-  private final List<FaultSite> tolerated;
+
   final boolean isProgram;
 
   /** Whether nothing suggests that others call the functions in its headers. */
@@ -94,7 +94,7 @@ final class CLibrary extends OpenLibrary {
       ProjectTexts texts,
       LibraryContext context)
       throws IOException {
-    super(unit, own, context);
+    super(unit, own, choices.tolerated, context);
     this.framework =
         options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
     this.redirects = !context.isForCeedling(own.getFirst().source());
@@ -104,7 +104,7 @@ final class CLibrary extends OpenLibrary {
     for (LibraryOptions.Fixture each : choices.fixtures) {
       addFixture(each);
     }
-    this.tolerated = choices.tolerated.stream().map(it -> it.within(context.root())).toList();
+
     this.isProgram =
         redirects
             && choices.stubs.map(it -> it.containsKey("main")).orElse(true)
@@ -211,11 +211,6 @@ final class CLibrary extends OpenLibrary {
         exposed.preamble(spelling, fixtures) + externals.variables,
         Set.copyOf(externals.replacements.values()),
         spelling.apply(context.root()) + "/");
-  }
-
-  @Override
-  List<FaultSite> tolerated() {
-    return tolerated;
   }
 
   @Override

@@ -34,6 +34,7 @@ import org.farkas.library.api.CppCallOrders;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.Externals;
+import org.farkas.library.engine.FaultSite;
 import org.farkas.library.engine.InstalledLibraries;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
@@ -91,6 +92,7 @@ final class CppLibrary extends OpenLibrary {
   record Choices(
       Optional<CppHeaders> headers,
       List<LibraryOptions.Fixture> fixtures,
+      List<FaultSite> tolerated,
       Optional<String> storedFramework,
       Predicate<CppInterface.Call> wanted) {}
 
@@ -107,7 +109,7 @@ final class CppLibrary extends OpenLibrary {
       ProjectTexts texts,
       LibraryContext context)
       throws IOException {
-    super(unit, own, context);
+    super(unit, own, choices.tolerated, context);
     this.choices = choices;
     long startMillis = context.whole().nowMillis();
     List<Path> ofFixtures = choices.fixtures.stream().map(LibraryOptions.Fixture::file).toList();

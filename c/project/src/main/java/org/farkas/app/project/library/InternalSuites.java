@@ -212,6 +212,7 @@ final class InternalSuites {
             new CppLibrary.Choices(
                 Optional.of(library.exposed.after(paths)),
                 library.choices.fixtures(),
+                library.choices.tolerated(),
                 stored.map(it -> it.build().framework()).or(library.choices::storedFramework),
                 _ -> true),
             texts,

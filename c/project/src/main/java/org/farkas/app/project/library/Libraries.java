@@ -379,6 +379,7 @@ public final class Libraries {
                                   new CppLibrary.Choices(
                                       Optional.empty(),
                                       fixturesIn(Language.CPP),
+                                      wishes.tolerated(),
                                       stored.map(each -> each.build().framework()),
                                       _ -> true),
                                   texts,

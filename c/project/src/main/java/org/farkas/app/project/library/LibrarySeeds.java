@@ -177,7 +177,7 @@ record LibrarySeeds(
         library.context.root(),
         library.hasFolder(),
         library.hasFolder() ? texts.sampleFiles() : List.of(),
-        library.tolerated());
+        library.tolerated);
   }
 
   private static String text(Path file) {

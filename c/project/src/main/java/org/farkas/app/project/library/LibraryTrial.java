@@ -223,7 +223,7 @@ final class LibraryTrial {
     Optional<PassedFault> passed = PassedFault.of(line);
     if (passed.isPresent()) {
       FaultSite site = passed.get().site().within(context.root());
-      if (!site.isTolerated(library.tolerated())) {
+      if (!site.isTolerated(library.tolerated)) {
         unexpected.putIfAbsent(
             passed.get().test(), "passes a fault that is not tolerated: " + site.text());
       }

@@ -56,7 +56,12 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   final BuildToolchain toolchain;
   final Language language;
 
-  OpenLibrary(String unit, List<LibraryFile> own, LibraryContext context) {
+  /** The faults that the user lets its tests pass. Their files are named from the root. */
+  final List<FaultSite> tolerated;
+
+  OpenLibrary(
+      String unit, List<LibraryFile> own, List<FaultSite> tolerated, LibraryContext context) {
+    this.tolerated = tolerated.stream().map(it -> it.within(context.root())).toList();
     this.unit = unit;
     this.context = context;
     this.own = List.copyOf(own);
@@ -90,11 +95,6 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
 
   /** The sources that its suite includes for their internal code, from the root. */
   List<Path> includedSources() {
-    return List.of();
-  }
-
-  /** The faults that the user lets its tests pass. Their files are named from the root. */
-  List<FaultSite> tolerated() {
     return List.of();
   }
 

@@ -41,7 +41,7 @@ final class SearchMemory {
   }
 
   private List<String> tolerated() {
-    return library.tolerated().stream().map(FaultSite::text).sorted().distinct().toList();
+    return library.tolerated.stream().map(FaultSite::text).sorted().distinct().toList();
   }
 
   private String hashOf(String file) {
