@@ -2,11 +2,13 @@
 
 #include "feedback.h"
 #include "interceptors.h"
+#include "language.h"
 #include "random.h"
 #include "switches.h"
 
 enum {
   MAX_SWITCH_CASES = 6,
+  MAX_STATE = 8, /* A constant up to this size may be the last state of an object. */
   /* An address of the stack or a shared library has a 7 above these bits. */
   STACK_ADDRESS_BITS = 44,
 };
@@ -66,6 +68,10 @@ static inline __attribute__((always_inline)) void on_comparison(int width, int c
   }
   if (left == right && left - 2 < 1ul << 32) {
     note_detail((uintptr_t)__builtin_return_address(0));
+  }
+  /* No test can set a private member, so each step towards such a state is progress. */
+  if (constant && left <= MAX_STATE && right > 0 && right < left && language.is_cpp) {
+    note_detail((uintptr_t)__builtin_return_address(0) * MAX_STATE + right);
   }
   if (trace.is_on) {
     compared_numbers(__builtin_return_address(0), width, constant, constant ? right : left,

@@ -1,7 +1,7 @@
 /*
  * What the instrumented library tells the search. A goal is a slot, or a note such as "this output
  * is not empty". A feature is a goal with the magnitude of its count. Details are goals that only
- * steer the search: loops, and comparisons of equal numbers.
+ * steer the search: loops, comparisons of equal numbers, and in C++ small numbers below a constant.
  */
 #ifndef FARKAS_FEEDBACK_H
 #define FARKAS_FEEDBACK_H
