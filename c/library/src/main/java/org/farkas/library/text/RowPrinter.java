@@ -103,7 +103,7 @@ public final class RowPrinter {
     this.signatures = source.signatures;
     this.samplePaths = source.samplePaths;
     this.target = target;
-    this.free = target.isInstalled ? "free" : "farkas_free";
+    this.free = target.isInstalled || api.cpp().isPresent() ? "free" : "farkas_free";
     this.pieces = new Pieces(api, skipped);
     this.viewText = new ViewText(api, views, pieces, free);
   }

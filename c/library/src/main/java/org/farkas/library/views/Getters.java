@@ -305,7 +305,7 @@ public final class Getters {
   private IntStream free() {
     return IntStream.range(0, api.operations().size())
         .filter(i -> api.operations().get(i).purpose() == Purpose.FREE)
-        .limit(1);
+        .filter(i -> api.operations().get(i).part(0).role() == Role.ANY);
   }
 
   private Stream<ViewPart> counts() {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.farkas.app.project.buildsystem.BuildDescription;
 import org.farkas.app.project.buildsystem.BuildDescription.Origin;
 import org.farkas.app.project.buildsystem.BuildInspector;
+import org.farkas.app.project.scope.FileRoles;
 import org.farkas.app.project.scope.LeftOutFiles;
 import org.farkas.app.project.scope.OtherConfigurations;
 import org.farkas.app.project.scope.SourceScope;
@@ -301,12 +302,29 @@ final class ProjectInventory {
     return isProduct(sources.root().resolve(source.file()));
   }
 
-  /** The target that a file is compiled for; a library if there is one. */
+  /**
+   * The target that a file is compiled for; a library if there is one. A C++ file that several
+   * programs share counts as a library.
+   */
   BuildTarget targetOf(ModuleSource source) {
-    return compiled.getOrDefault(sources.root().resolve(source.file()), List.of()).stream()
-        .map(SourceFile::target)
-        .min(Comparator.comparing(BuildTarget::kind).thenComparing(BuildTarget::name))
-        .orElse(BuildTarget.UNKNOWN);
+    List<BuildTarget> all =
+        compiled.getOrDefault(sources.root().resolve(source.file()), List.of()).stream()
+            .map(SourceFile::target)
+            .distinct()
+            .sorted(Comparator.comparing(BuildTarget::kind).thenComparing(BuildTarget::name))
+            .toList();
+    if (all.size() > 1
+        && all.subList(0, 2).stream().allMatch(it -> it.kind() == BuildTarget.Kind.PROGRAM)
+        && Language.of(source.file()) == Language.CPP
+        && !FileRoles.isEntry(sources.root().resolve(source.file()))) {
+      return new BuildTarget("", BuildTarget.Kind.LIBRARY);
+    }
+    return all.isEmpty() ? BuildTarget.UNKNOWN : all.getFirst();
+  }
+
+  /** Whether a file with an absolute path belongs to a copy of another project. */
+  boolean isBundled(Path file) {
+    return scope.isVendored(file);
   }
 
   /** The configurations of a module that are not tested. */

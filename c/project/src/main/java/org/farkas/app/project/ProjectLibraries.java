@@ -1,6 +1,7 @@
 package org.farkas.app.project;
 
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.farkas.app.project.library.Libraries;
 import org.farkas.app.project.library.LibraryContext;
 import org.farkas.app.project.library.LibraryOptions;
 import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.Budget;
@@ -78,6 +80,9 @@ final class ProjectLibraries {
     project.all.stream()
         .filter(it -> project.tree.isEmpty() || project.inventory.isLinkable(it))
         .forEach(it -> all.put(it.file(), it));
+    if (project.tree.isPresent()) {
+      all.keySet().removeAll(unusedCopies(project, all.values()));
+    }
     project.chosen.stream()
         .filter(it -> HeaderHosts.isHost(it.file()) && Language.of(it.file()) == Language.CPP)
         .forEach(it -> all.put(it.file(), it));
@@ -89,7 +94,27 @@ final class ProjectLibraries {
     return all;
   }
 
+  /** The files of a committed suite and the chosen ones count as used. */
+  private static List<Path> unusedCopies(CProject project, Collection<ModuleSource> sources) {
+    Set<Path> kept = project.chosen.stream().map(ModuleSource::file).collect(Collectors.toSet());
+    StoredLibrary.in(project.layout.resolve(""))
+        .forEach(it -> it.header().sources().stream().map(Path::of).forEach(kept::add));
+    List<Path> copies =
+        sources.stream()
+            .filter(it -> project.inventory.targetOf(it).equals(BuildTarget.UNKNOWN))
+            .filter(
+                it ->
+                    project.inventory.isBundled(project.root().resolve(it.file()))
+                        && !kept.contains(it.file()))
+            .map(ModuleSource::file)
+            .toList();
+    sources.stream().map(ModuleSource::file).filter(it -> !copies.contains(it)).forEach(kept::add);
+    Set<Path> used = UsedCopies.among(copies, kept, project.root());
+    return copies.stream().filter(it -> !used.contains(it)).toList();
+  }
+
   static LibraryContext context(CProject project, ProjectOptions options, Budget whole) {
+
     Supplier<List<ModuleSource>> files =
         () ->
             linkable(project).values().stream()
@@ -121,6 +146,7 @@ final class ProjectLibraries {
             files,
             project.inventory::targetOf,
             measured,
+            it -> project.inventory.isBundled(it) && !measured.test(it),
             project.all.stream().map(ModuleSource::name).collect(Collectors.toSet()),
             project.tree.isPresent(),
             it -> open(project, linkable(project).getOrDefault(it.file(), it)),

@@ -247,4 +247,39 @@ record HelperCalls(
               false));
     }
   }
+
+  /** A library in the style of C may leave blocks from {@code malloc} to its caller. */
+  void addFree() {
+    Predicate<CType> isBlock =
+        it ->
+            it instanceof CType.Pointer pointer
+                && !pointer.pointeeConst()
+                && pointer.pointee().isNumber();
+    if (calls.stream()
+        .filter(it -> it.kind() == Kind.FUNCTION && !it.isMethod())
+        .anyMatch(
+            it ->
+                isBlock.test(it.result().type())
+                    || it.parameters().stream()
+                        .anyMatch(
+                            each ->
+                                each.type() instanceof CType.Pointer outer
+                                    && isBlock.test(outer.pointee())))) {
+      Value block =
+          new Value(
+              "block",
+              new CType.Pointer(new CType.Void(), false, Long.BYTES),
+              Passing.PLAIN,
+              "void *");
+      calls.add(
+          new Call(
+              "std::free",
+              Kind.RELEASE,
+              new CallForm.Function("std::free"),
+              List.of(block),
+              Value.NOTHING,
+              false,
+              false));
+    }
+  }
 }

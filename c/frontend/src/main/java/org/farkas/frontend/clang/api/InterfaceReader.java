@@ -110,6 +110,7 @@ final class InterfaceReader {
             .toList();
     own.forEach(helpers::addFake);
     own.forEach(helpers::addHeapCalls);
+    helpers.addFree();
     Set<String> seen = new HashSet<>();
     return new CppInterface(
         calls.stream()

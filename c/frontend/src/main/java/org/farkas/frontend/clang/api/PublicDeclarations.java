@@ -46,7 +46,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PublicDeclarations {
   private static final int MAX_INSTANCES = 4;
-  private static final String INTERNAL = "(?i)_*(details?|internals?|impl|priv(ate)?|std)_*|";
+  private static final String INTERNAL = "(?i)_*(details?|internals?|impl|priv(ate)?|std)_*";
 
   /** The headers that define a function which only one file may have. */
   final Set<Path> definers = new HashSet<>();
@@ -108,12 +108,17 @@ final class PublicDeclarations {
         && !isBaseOfStandIn(type)
         && (aliased.contains(ValueReader.spelled(type))
             || Cursors.scopes(declaration).stream()
-                .noneMatch(it -> it.kind() == CXCursor_Namespace && isHidden(Cursors.name(it))));
+                .noneMatch(it -> it.kind() == CXCursor_Namespace && isHidden(it)));
   }
 
-  private boolean isHidden(String namespace) {
-    return namespace.equals(TemplateProbes.NAMESPACE)
-        || (!withInternals && namespace.matches(INTERNAL));
+  /** A header library may lie whole in an unnamed namespace. An inner one holds helpers. */
+  private boolean isHidden(CXCursor namespace) {
+    String name = Cursors.name(namespace);
+    boolean isInternal =
+        name.isEmpty()
+            ? clang_getCursorSemanticParent(namespace).kind() == CXCursor_Namespace
+            : name.matches(INTERNAL);
+    return name.equals(TemplateProbes.NAMESPACE) || (isInternal && !withInternals);
   }
 
   /** Notes a function that is meant for callers. */
@@ -150,7 +155,7 @@ final class PublicDeclarations {
     if (Cursors.inSystemHeader(cursor)) {
       return;
     } else if (node.kind() == CXCursor_Namespace || node.kind() == CXCursor_LinkageSpec) {
-      if (node.kind() == CXCursor_LinkageSpec || !isHidden(node.spelling())) {
+      if (node.kind() == CXCursor_LinkageSpec || !isHidden(cursor)) {
         if (node.kind() == CXCursor_Namespace && !node.spelling().isEmpty()) {
           probes.namespaces.add(CppNames.qualified(cursor));
         }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.buildsystem.BuildDescription.Origin;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record RecordedBuild(String option, Path folder, List<String> preparation, String command)
     implements BuildSystem {
+  private static final Pattern MISSING_HEADER =
+      Pattern.compile("fatal error: .*(No such file|not found)");
   private static final String MAKE = "make";
 
   /** The user's own command. */
@@ -86,6 +89,9 @@ record RecordedBuild(String option, Path folder, List<String> preparation, Strin
       throws IOException {
     if (run(start + CompilerLog.QUICK + "make -k " + ConfiguredBuild.jobs(), workspace, log)) {
       return true;
+    } else if (MISSING_HEADER.matcher(workspace.error()).find()) {
+      // Another order may generate the header, but no optimisation will.
+      return run(start + CompilerLog.QUICK + "make -k", workspace, log);
     }
     CompilerLog.outdateObjects(workspace.sources());
     return !workspace.timedOut() && run(start + "make -k", workspace, log);

@@ -11,6 +11,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.farkas.app.project.scope.FileRoles;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.RecordedFlags;
 import org.farkas.app.project.sources.SourceFile;
@@ -99,12 +101,13 @@ public final class CompilerLog {
         Path file = ProjectFiles.real(call.directory().resolve(source));
         String object =
             call.output().orElse(new File(source).getName().replaceFirst("[^.]*$", "o"));
-        // An object that no command links goes into an archive.
+
         BuildTarget target =
             call.links()
                 ? target(call)
-                : linked.getOrDefault(
-                    resolved(call, object), new BuildTarget("", BuildTarget.Kind.LIBRARY));
+                : Objects.requireNonNullElseGet(
+                    linked.get(resolved(call, object)),
+                    () -> unlinked(file, resolved(call, object)));
         files.add(
             FileKind.SOURCE.has(Path.of(source))
                 ? RecordedFlags.ofCommand(call.words(), call.directory(), file, target)
@@ -112,6 +115,15 @@ public final class CompilerLog {
       }
     }
     return files;
+  }
+
+  /**
+   * An object that no command links goes into an archive, unless its program has failed to compile.
+   */
+  private static BuildTarget unlinked(Path source, Path object) {
+    return !Files.exists(object) && FileRoles.isEntry(source)
+        ? BuildTarget.ofProgram(String.valueOf(source.getFileName()))
+        : new BuildTarget("", BuildTarget.Kind.LIBRARY);
   }
 
   private static Path resolved(CompilerCall call, String path) {

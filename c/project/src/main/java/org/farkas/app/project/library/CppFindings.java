@@ -70,7 +70,7 @@ record CppFindings(CppLibrary library) {
     Path file =
         Files.writeString(
             context.newFolder().resolve("calls.cpp"),
-            calls + CHECKED_CHILDREN,
+            LibraryTrial.CHECKED_RELEASES + calls + CHECKED_CHILDREN,
             StandardCharsets.ISO_8859_1);
     List<String> flags = new ArrayList<>(library.flagsOfCalls());
     flags.addAll(library.flagsBesideMarks());

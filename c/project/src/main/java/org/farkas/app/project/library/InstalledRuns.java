@@ -154,9 +154,11 @@ final class InstalledRuns {
         header,
         StandardCharsets.ISO_8859_1);
     String start =
-        (instrumented && !library.language.has(Language.Trait.CLASS_LIBRARY)
-                ? LibraryTrial.CHECKED_HEAP
-                : "")
+        (!instrumented
+                ? ""
+                : library.language.has(Language.Trait.CLASS_LIBRARY)
+                    ? LibraryTrial.CHECKED_RELEASES
+                    : LibraryTrial.CHECKED_HEAP)
             + (library.hasFolder()
                 ? "const char farkas_project[] = %s;\n"
                     .formatted(CharacterText.string(context.root() + "/"))

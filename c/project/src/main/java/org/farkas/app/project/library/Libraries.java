@@ -190,7 +190,9 @@ public final class Libraries {
     List<ModuleSource> ofC = context.candidates(Language.C);
     List<ModuleSource> ofCpp = context.candidates(Language.CPP);
     List<ModuleSource> candidates = Stream.concat(ofC.stream(), ofCpp.stream()).toList();
-    boolean isMostlyCpp = !ofCpp.isEmpty() && ofCpp.size() >= ofC.size();
+    long measuredC = ofC.stream().filter(context::isMeasured).count();
+    boolean isMostlyCpp =
+        !ofCpp.isEmpty() && ofCpp.stream().filter(context::isMeasured).count() >= measuredC;
     double share = isMostlyCpp ? CPP_SHARE : SHARE;
     long millis =
         options.totalMillis().isPresent()
@@ -213,11 +215,16 @@ public final class Libraries {
             context,
             Optional.of(context.whole().slice(Math.max(compileMillis, LEAST_COMPILE_MILLIS)))
                 .filter(_ -> context.hasDeadline() && unjudged.isEmpty()));
-    List<LibraryFile> files = compiler.all(ofC, 0);
+    // C files that only serve the C++ code get the time that this leaves.
+    boolean onlyServes = isMostlyCpp && measuredC == 0;
+    List<LibraryFile> files = new ArrayList<>(onlyServes ? List.of() : compiler.all(ofC, 0));
     int cSlots = LibraryFile.endSlot(files);
     List<LibraryFile> cppFiles = new ArrayList<>();
     if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
       attempt("the C++ code", () -> cppFiles.addAll(compiler.asManyAsFit(ofCpp, cSlots)));
+    }
+    if (onlyServes) {
+      files.addAll(compiler.asManyAsFit(ofC, LibraryFile.endSlot(cppFiles)));
     }
     DebugLog.log("the libraries are compiled after %d ms", time.elapsedMillis());
     ProjectTexts texts = new ProjectTexts(context);

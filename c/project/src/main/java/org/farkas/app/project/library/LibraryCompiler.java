@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.app.GenerateOptions;
@@ -56,7 +58,13 @@ final class LibraryCompiler {
               requireTime();
               return read(it);
             });
-    return compile(read, firstSlot, this::requireTime);
+    return compile(
+        read,
+        firstSlot,
+        _ -> {
+          requireTime();
+          return true;
+        });
   }
 
   /**
@@ -64,7 +72,11 @@ final class LibraryCompiler {
    * where no test may reach a missing function, so the tests hold when the other files join.
    */
   List<LibraryFile> asManyAsFit(List<ModuleSource> sources, int firstSlot) {
-    List<List<ModuleSource>> all = batches.of(sources);
+    Map<Boolean, List<ModuleSource>> byBundled =
+        sources.stream().collect(Collectors.partitioningBy(this::isBundled));
+    List<List<ModuleSource>> all =
+        new ArrayList<>(batches.of(byBundled.getOrDefault(false, List.of())));
+    all.addAll(batches.of(byBundled.getOrDefault(true, List.of())));
     Set<ModuleSource> late = ConcurrentHashMap.newKeySet();
     List<List<Read>> read =
         context.map(
@@ -76,6 +88,12 @@ final class LibraryCompiler {
               }
               return read(it);
             });
+    // A file without marks has cost little so far.
+    List<LibraryFile> files =
+        compile(
+            read,
+            firstSlot,
+            it -> !(time.over() && isBundled(it.batch.getFirst()) && late.addAll(it.batch)));
     if (!late.isEmpty()) {
       context
           .user()
@@ -83,7 +101,11 @@ final class LibraryCompiler {
               "warning: there is no time to compile %s for the library tests; the next run adds them"
                   .formatted(names(sources.stream().filter(late::contains).toList())));
     }
-    return compile(read, firstSlot, () -> {});
+    return files;
+  }
+
+  private boolean isBundled(ModuleSource source) {
+    return context.sources().isBundled().test(context.root().resolve(source.file()));
   }
 
   private void requireTime() {
@@ -93,7 +115,8 @@ final class LibraryCompiler {
     }
   }
 
-  private List<LibraryFile> compile(List<List<Read>> parts, int firstSlot, Runnable beforeEach) {
+  private List<LibraryFile> compile(
+      List<List<Read>> parts, int firstSlot, Predicate<Read> isInTime) {
     List<Read> read = parts.stream().flatMap(List::stream).toList();
     List<Optional<LibraryObject.Marked>> marks = new ArrayList<>();
     int next = firstSlot;
@@ -108,7 +131,9 @@ final class LibraryCompiler {
         .map(
             IntStream.range(0, read.size()).boxed().toList(),
             i -> {
-              beforeEach.run();
+              if (!isInTime.test(read.get(i))) {
+                return List.<LibraryFile>of();
+              }
               try {
                 return List.of(compile(read.get(i), marks.get(i)));
               } catch (DiagnosticException e) {

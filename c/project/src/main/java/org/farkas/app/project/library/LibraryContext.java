@@ -43,6 +43,7 @@ public record LibraryContext(
    * The files of a project that may be linked, with all their flags.
    *
    * @param measured whether a file with an absolute path is in scope
+   * @param isBundled whether it belongs to a copy of another project
    * @param taken the names of the project's modules and their suites
    * @param isTree false if the user names a single file
    * @param engines opens a file for the solvers
@@ -52,6 +53,7 @@ public record LibraryContext(
       Supplier<List<ModuleSource>> files,
       Function<ModuleSource, BuildTarget> targets,
       Predicate<Path> measured,
+      Predicate<Path> isBundled,
       Set<String> taken,
       boolean isTree,
       Function<ModuleSource, ClangEngine> engines,

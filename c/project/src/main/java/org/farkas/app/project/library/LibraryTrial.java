@@ -37,10 +37,13 @@ final class LibraryTrial {
   private static final Pattern SLOTS = Pattern.compile("@farkas(?: \\d{1,7}){2,}+");
   private static final Pattern UNEXPECTED = Pattern.compile("@unexpected (\\d{1,7}) (\\S+)");
   private static final String FORBIDDEN = "calls a function that library tests do not run: ";
+
+  /** Lets the tests of a C library share the checked heap with it. */
   static final String CHECKED_HEAP =
-      Externals.aliases(
-          Stream.of("malloc", "calloc", "realloc", "free", "aligned_alloc", "posix_memalign")
-              .collect(Collectors.toMap(it -> it, "farkas_heap_"::concat)));
+      aliases("malloc", "calloc", "realloc", "free", "aligned_alloc", "posix_memalign");
+
+  /** The tests of a C++ library only take blocks from it. A framework has a heap of its own. */
+  static final String CHECKED_RELEASES = aliases("realloc", "free");
 
   private final OpenLibrary library;
   private final LibraryContext context;
@@ -91,6 +94,11 @@ final class LibraryTrial {
     this.library = library;
     this.context = library.context;
     this.plainObjects = library.plainObjects(suite);
+  }
+
+  private static String aliases(String... functions) {
+    return Externals.aliases(
+        Stream.of(functions).collect(Collectors.toMap(it -> it, "farkas_heap_"::concat)));
   }
 
   /** A test that does not build, or that ends the program, costs only itself. */
@@ -251,7 +259,7 @@ final class LibraryTrial {
         (name, each) ->
             (name.endsWith(".h")
                     ? ""
-                    : (name.endsWith(".c") ? CHECKED_HEAP : "extern \"C\" ")
+                    : (name.endsWith(".c") ? CHECKED_HEAP : CHECKED_RELEASES + "extern \"C\" ")
                         + "void __farkas_test(int), __farkas_flush(void *);\n")
                 + each.replaceFirst("^\u00ef\u00bb\u00bf", ""));
     return new SuiteText(files);

@@ -48,7 +48,7 @@ record PublicInterface(
       throws IOException {
     Set<String> defined =
         files.stream().flatMap(it -> it.symbols().defined().stream()).collect(Collectors.toSet());
-    List<Path> declaring =
+    List<Path> all =
         files.stream()
             .flatMap(it -> it.headers().stream())
             .distinct()
@@ -57,8 +57,11 @@ record PublicInterface(
                     CLexer.words(code(it)).stream().anyMatch(defined::contains)
                         || installed.contains(String.valueOf(it.getFileName()))
                         || it.toString().contains("/include/"))
-            .map(context.root()::relativize)
             .toList();
+    // The include folder of a bundled library does not hold the project's interface.
+    List<Path> own = all.stream().filter(it -> !context.sources().isBundled().test(it)).toList();
+    List<Path> declaring =
+        (own.isEmpty() ? all : own).stream().map(context.root()::relativize).toList();
     List<Path> named =
         declaring.stream()
             .filter(it -> installed.contains(String.valueOf(it.getFileName())))

@@ -134,12 +134,10 @@ public final class FileRoles {
         .toList();
   }
 
-  /** A script joins the library beside such a folder into one file. */
+  /** A script joins the files of the library into one in such a folder. */
   private boolean isJoinedCopy(Path folder) {
     return matches(JOINED_FOLDER, String.valueOf(folder.getFileName()))
-        && Stream.of("include", "src")
-            .map(home.resolve(folder)::resolveSibling)
-            .anyMatch(Files::isDirectory);
+        && Stream.of("include", "src").map(home::resolve).anyMatch(Files::isDirectory);
   }
 
   /** A library may have a {@code self_test.c}, and a test program may compile the code it tests. */

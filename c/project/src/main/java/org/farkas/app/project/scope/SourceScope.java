@@ -142,4 +142,10 @@ public final class SourceScope {
   public boolean isOwn(Path file) {
     return file.startsWith(home) && role(file).isEmpty();
   }
+
+  /** Whether a file belongs to a copy of another project. */
+  public boolean isVendored(Path file) {
+    return file.startsWith(home)
+        && role(file).filter(it -> it.reason() == Reason.VENDORED).isPresent();
+  }
 }
