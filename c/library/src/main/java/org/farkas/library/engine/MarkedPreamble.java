@@ -13,7 +13,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Lets a suite use the marked text of the files that it includes. The linker can give it the marked
- * copy of an inline function, but not that of a function with internal linkage.
+ * copy of an inline function, but not that of a static function, or of an instance that no thunk
+ * has.
  */
 @NullMarked
 public final class MarkedPreamble {

@@ -40,6 +40,11 @@ final class InternalSuites {
 
   private static final long LEAST_MILLIS = 4_000;
 
+  /** These two hold without a deadline. */
+  private static final long USUAL_MILLIS = 20_000;
+
+  private static final int MAX_NEW_SUITES = 4;
+
   /** Of the library's time, beside that of the builds. */
   private static final double RESERVED_SHARE = 0.1;
 
@@ -56,6 +61,8 @@ final class InternalSuites {
 
   /** The sources and headers that a suite of this run has had. */
   private final Set<Path> opened = new HashSet<>();
+
+  private int newSuites;
 
   /** Takes the library after its public suite has run, and the rows of that suite. */
   InternalSuites(
@@ -135,14 +142,17 @@ final class InternalSuites {
 
   /** Searches a batch for a new suite. */
   LibraryReport add(String unit, LibraryFile batch) {
+    newSuites++;
     return context.run(it -> run(unit, it, Optional.empty()), batch.sources());
   }
 
   /** The batch with the most open targets in internal code, if these are worth their time. */
   Optional<LibraryFile> next() {
-    if (!addsSuites
-        || context.whole().cancelled()
-        || availableMillis() < library.buildMillis() + LEAST_MILLIS) {
+    boolean hasTime =
+        context.hasDeadline()
+            ? availableMillis() >= library.buildMillis() + LEAST_MILLIS
+            : newSuites < MAX_NEW_SUITES;
+    if (!addsSuites || context.whole().cancelled() || !hasTime) {
       return Optional.empty();
     }
     return library.own.stream()
@@ -160,11 +170,10 @@ final class InternalSuites {
         .map(Map.Entry::getKey);
   }
 
+  /** It leaves the direct tests their share of a total budget. */
   private long availableMillis() {
-    return context.hasDeadline()
-        ? context.remainingMillis()
-            - (long) ((1 - Libraries.CPP_SHARE) * context.options().totalMillis().orElseThrow())
-        : Long.MAX_VALUE;
+    return context.remainingMillis()
+        - (long) ((1 - Libraries.CPP_SHARE) * context.options().totalMillis().orElse(0));
   }
 
   private Path pathOf(ModuleSource source) {
@@ -203,7 +212,8 @@ final class InternalSuites {
     opened.addAll(paths);
     List<LibraryFile> files = filesAround(included);
     opened.addAll(files.getFirst().headers());
-    Budget time = context.time(Math.min(availableMillis(), MOST_MILLIS + library.buildMillis()));
+    Budget time =
+        context.time(Math.clamp(availableMillis(), 0, MOST_MILLIS + library.buildMillis()));
     int before = openTargets();
     CppLibrary inner =
         new CppLibrary(
@@ -221,7 +231,10 @@ final class InternalSuites {
         new LibraryRun(inner, stored, 1)
             .run(
                 new LibrarySeeds(inner, texts).after(credit.coverage(), rows, isInternal),
-                () -> Libraries.searchMillis(inner, LEAST_MILLIS, time),
+                () ->
+                    context.hasDeadline()
+                        ? Libraries.searchMillis(inner, LEAST_MILLIS, time)
+                        : USUAL_MILLIS,
                 credit,
                 /* installs= */ false);
     return report.with(

@@ -64,17 +64,11 @@ record MarkedHeaders(CppHeaders exposed, Optional<MeasuredSource> source) {
     return source.map(MeasuredSource::overlay).orElse(List.of());
   }
 
-  /**
-   * The flags that let a suite mark the same slots as the thunks. Only a suite with its own copies
-   * of functions needs more than the overlay.
-   */
+  /** The flags that let a suite mark the same slots as the thunks. */
   List<String> flagsForMeter(ThunkObject thunks, List<String> flagsOfCalls, Path scratch)
       throws IOException {
     List<String> flags = new ArrayList<>(overlay());
-    if (source.isPresent()
-        && (!exposed.sources().isEmpty()
-            || source.get().model().functions().stream()
-                .anyMatch(MeasuredSource.Definition::internal))) {
+    if (source.isPresent()) {
       Set<Path> included = new LinkedHashSet<>(LibraryFile.headersIn(source.get().text()));
       included.addAll(exposed.headers());
       included.addAll(exposed.sources());
