@@ -32,6 +32,11 @@ public final class Background<T> implements AutoCloseable {
 
   /** Waits for the result; throws what the work has thrown. */
   public T result() {
+    return resultOf(outcome);
+  }
+
+  /** The same for any work. */
+  public static <T> T resultOf(CompletableFuture<T> outcome) {
     try {
       return outcome.join();
     } catch (CompletionException e) {

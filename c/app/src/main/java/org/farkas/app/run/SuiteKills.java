@@ -15,6 +15,7 @@ import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.frontend.clang.ast.CompilerError;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.driver.FlagPaths;
@@ -145,22 +146,16 @@ public final class SuiteKills {
     List<String> command = new ArrayList<>(List.of(ClangTools.unpacked().clang().toString()));
     command.addAll(source.flags());
     command.addAll(BuildSettings.SEMANTICS_FLAGS);
+    Path errors = scratch.resolve("errors");
+    command.addAll(CompilerError.storedIn(errors));
     command.addAll(
-        List.of(
-            "-w",
-            "-ferror-limit=0",
-            "-Ulinux",
-            "-Uunix",
-            "-c",
-            mutated.toString(),
-            "-o",
-            object.toString()));
+        List.of("-w", "-Ulinux", "-Uunix", "-c", mutated.toString(), "-o", object.toString()));
     while (true) {
       Files.writeString(mutated, text.forSuites(), StandardCharsets.ISO_8859_1);
       ToolRun run = ToolRun.run(command, scratch.resolve("log"), NativeBuild.CPP_TIMEOUT_MILLIS);
       if (run.succeeded()) {
         return object;
-      } else if (!text.dropRefused(run.output())) {
+      } else if (!text.dropRefused(CompilerError.read(errors))) {
         throw MutantTrial.failure(
             "its mutants do not compile: " + NativeBuild.firstErrors(run.output()));
       }

@@ -84,6 +84,9 @@ final class CheckedSources {
   /** Whether the errors of a plain file are left for libclang to find. */
   private boolean optimistic;
 
+  /** Whether the reader finds out if clang compiles the overlay. A check takes long in C++. */
+  boolean trustsOverlay;
+
   /** Whether the overlay makes clang read other lines, as the build's compiler does. */
   private boolean followsCompiler;
 

@@ -147,7 +147,7 @@ final class CompilerReading {
     if (!changed
         && undecided.isEmpty()
         && !(compiles && places.isEmpty())
-        && sources.errors(file).isEmpty()) {
+        && (sources.trustsOverlay || sources.errors(file).isEmpty())) {
       return new Adapted();
     }
     for (Map.Entry<Path, String> each : originals.entrySet()) {

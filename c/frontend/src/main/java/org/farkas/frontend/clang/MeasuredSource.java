@@ -176,35 +176,43 @@ public record MeasuredSource(
   /** The same, and shares the preprocessed text and the parses with the front end. */
   public static Optional<MeasuredSource> read(
       Request request, Optional<Sharing> sharing, Path scratch) throws IOException {
-    try {
-      return read(request, sharing, scratch, /* optimistic= */ true);
-    } catch (DiagnosticException e) {
-      if (request.language() != Language.C || e.diagnostic().category() == Category.RESOURCES) {
-        throw e;
-      }
-      // Clang's check names the error, or adapts the file.
-      return read(request, sharing, scratch, /* optimistic= */ false);
-    }
-  }
-
-  private static Optional<MeasuredSource> read(
-      Request request, Optional<Sharing> sharing, Path scratch, boolean optimistic)
-      throws IOException {
     ClangTools tools = ClangTools.unpacked();
     ClangDriver driver = ClangFrontEnd.driver(request.language(), tools.clang(), scratch);
     ClangFlags given =
         ClangFlags.withToolchain(
             request.language(), sharing.map(it -> it.request().flags()).orElse(request.flags()));
-    CheckedSources sources = CheckedSources.scanned(request.file(), driver, given, scratch);
-    if (sources.userFiles().stream().noneMatch(request.measured())) {
-      return Optional.empty();
+    for (boolean optimistic = true; ; optimistic = false) {
+      CheckedSources sources = CheckedSources.scanned(request.file(), driver, given, scratch);
+      if (sources.userFiles().stream().noneMatch(request.measured())) {
+        return Optional.empty();
+      }
+      // Only C is adapted after an error, and a C++ file takes long to compile.
+      boolean mayMend = true;
+      try {
+        if (request.language() == Language.C) {
+          sources.checkScanned(request.file(), optimistic);
+        } else {
+          sources.trustsOverlay = optimistic;
+          mayMend = sources.followCompiler(request.file(), true);
+        }
+        return read(request, sharing, sources, driver, scratch);
+      } catch (DiagnosticException e) {
+        // In the second pass, clang's check names the error, or adapts the file.
+        if (!optimistic || !mayMend || e.diagnostic().category() == Category.RESOURCES) {
+          throw e;
+        }
+      }
     }
-    // Only C is adapted after an error, and a C++ file takes long to compile.
-    if (request.language() == Language.C) {
-      sources.checkScanned(request.file(), optimistic);
-    } else {
-      sources.followCompiler(request.file(), true);
-    }
+  }
+
+  private static Optional<MeasuredSource> read(
+      Request request,
+      Optional<Sharing> sharing,
+      CheckedSources sources,
+      ClangDriver driver,
+      Path scratch)
+      throws IOException {
+    ClangTools tools = ClangTools.unpacked();
     List<String> flags = sources.flags().preprocessed();
     List<String> overlay =
         request.language() == Language.CPP ? sources.overlay().flags() : List.of();

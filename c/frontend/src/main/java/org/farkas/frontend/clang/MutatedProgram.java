@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.farkas.base.DebugLog;
 import org.farkas.base.FrontEndPass;
+import org.farkas.frontend.clang.ast.CompilerError;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.mutants.MutatedText;
@@ -110,16 +112,22 @@ public final class MutatedProgram {
             .filter(each -> !each.headers().contains(MutantSwitch.FUNCTION));
     preamble = preamble.filter(_ -> split.isPresent());
     write(split.map(each -> text.declaration() + each.rest()).orElse(all));
-    List<String> flags = preamble.map(each -> each.addedTo(recipe.flags())).orElse(recipe.flags());
+    List<String> flags =
+        new ArrayList<>(preamble.map(each -> each.addedTo(recipe.flags())).orElse(recipe.flags()));
+    flags.addAll(CompilerError.storedIn(errorFile()));
     return recipe
         .driver()
         .compileOrRepair(
             FrontEndPass.MUTANTS, file, flags, recipe.defines(), bitcode, this::repair);
   }
 
+  private Path errorFile() {
+    return Path.of(file + ".errors");
+  }
+
   private boolean repair(String messages) {
     DebugLog.log("some mutants do not compile: %s", messages);
-    if (text.dropRefused(messages) || ++attempt < entries.size()) {
+    if (text.dropRefused(CompilerError.read(errorFile())) || ++attempt < entries.size()) {
       return true;
     }
     boolean hadPreamble = preamble.isPresent();

@@ -127,8 +127,7 @@ public record LibraryObject(
           "-asan-instrument-reads=0",
           "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
           "-g0",
-          "-fdata-sections",
-          "-ferror-limit=0");
+          "-fdata-sections");
 
   /**
    * With this comparison, clang 20 lets a program add zero to NULL. Earlier versions report that.
@@ -274,20 +273,24 @@ public record LibraryObject(
     // sanitizer.c knows its variables by the name of this file.
     Path file = scratch.resolve("farkas_mutated" + ending(source));
     Path object = scratch.resolve("mutated.o");
+    Path errors = scratch.resolve("errors");
+    List<String> last =
+        Stream.of(OF_MUTANTS, hooks(source.language(), scratch), CompilerError.storedIn(errors))
+            .flatMap(List::stream)
+            .toList();
     while (!time.over()) {
       Files.writeString(file, text.forSuites() + rest, StandardCharsets.ISO_8859_1);
       ToolRun run =
           expanded(
                   file,
                   flagsOf(source),
-                  Stream.concat(OF_MUTANTS.stream(), hooks(source.language(), scratch).stream())
-                      .toList(),
+                  last,
                   object,
                   Math.min(time.remainingMillis(), NativeBuild.TIMEOUT_MILLIS))
               .run();
       if (run.succeeded()) {
         return Optional.of(object);
-      } else if (!text.dropRefused(run.output())) {
+      } else if (!text.dropRefused(CompilerError.read(errors))) {
         DebugLog.log(
             "the mutants of %s do not compile: %.300s", source.model().file(), run.output());
         break;
@@ -310,6 +313,14 @@ public record LibraryObject(
         clang(command(file, flags, List.of(step), object), object, NativeBuild.CPP_TIMEOUT_MILLIS)
             .apply(CompilerError.storedIn(errors));
     return run.succeeded() ? List.of() : CompilerError.read(errors);
+  }
+
+  /** The preprocessed text of a file; empty if it has errors. */
+  public static String preprocessed(Path file, List<String> flags, Path scratch) {
+    Path text = scratch.resolve("preprocessed");
+    clang(command(file, flags, List.of("-E"), text), text, NativeBuild.CPP_TIMEOUT_MILLIS)
+        .apply(List.of());
+    return ProjectFiles.text(text, StandardCharsets.ISO_8859_1);
   }
 
   /** Compiles a text without sanitizers; it has one byte in each char. */

@@ -109,6 +109,20 @@ public final class LibrarySearch {
           rule);
     }
 
+    /** Those of a short search beside a compiler. */
+    public Limits beside(long millis) {
+      return new Limits(
+          seed,
+          Math.max(1, workers - 1),
+          counted,
+          millis,
+          millis,
+          0,
+          0,
+          Allowance.UNLIMITED,
+          Yield.IGNORED);
+    }
+
     /** The share of their times that the later phases keep if the trial gets so many rows. */
     double shareFor(long rows, long usedMillis) {
       long usable =
@@ -173,6 +187,21 @@ public final class LibrarySearch {
           compares);
     }
 
+    public Request withSeeds(List<Scenario> others) {
+      return new Request(
+          limits,
+          slots,
+          wanted,
+          mutants,
+          needsTest,
+          favoured,
+          mayBeInView,
+          material,
+          others,
+          surroundings,
+          compares);
+    }
+
     /** Rows then call some getters themselves, so that a difference shows which one has changed. */
     public Request withoutViewsOf(Predicate<String> functions) {
       return new Request(
@@ -228,6 +257,14 @@ public final class LibrarySearch {
       BitSet survivors,
       List<Loss> losses,
       boolean unfinished) {}
+
+  /** Only searches, and returns the scenarios that a further search can start from. */
+  public static List<Scenario> explore(Path engine, LibraryApi api, Request request)
+      throws IOException {
+    try (EngineProcess process = new EngineProcess(engine, EngineInput.of(api, request))) {
+      return new SearchSession(engine, process, api, request).explore();
+    }
+  }
 
   /** Runs a program of {@link LibraryProgram#engine}. */
   public static Result run(Path engine, LibraryApi api, Request request) throws IOException {

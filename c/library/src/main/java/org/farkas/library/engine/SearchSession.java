@@ -112,6 +112,14 @@ final class SearchSession {
     return result(answer, learnt, rows);
   }
 
+  List<Scenario> explore() {
+    subject.define(members.views());
+    return search(request.limits(), false)
+        .all("entry", EngineProtocol.Entry.class)
+        .map(it -> scenario(Steps.numbered(it.steps())))
+        .toList();
+  }
+
   private EngineProcess.Answer search(LibrarySearch.Limits limits, boolean compares) {
     return subject.ask(
         new EngineProtocol.Search(

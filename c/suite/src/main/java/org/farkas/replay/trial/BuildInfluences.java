@@ -54,7 +54,7 @@ record BuildInfluences(Set<Influence> influences, Set<Path> files) {
    * Preprocesses a unit. Its standard input holds the tests, which are left out of account.
    *
    * @param command reads the unit
-   * @param work a scratch folder; its large files are overwritten by the next unit
+   * @param work a scratch folder for this unit alone
    */
   static BuildInfluences of(List<String> command, String input, Path folder, Path work)
       throws IOException {
@@ -72,6 +72,7 @@ record BuildInfluences(Set<Influence> influences, Set<Path> files) {
       }
     }
     String text = Files.exists(output) ? Files.readString(output, StandardCharsets.ISO_8859_1) : "";
+    Files.deleteIfExists(output);
     return in(text, folder);
   }
 

@@ -83,8 +83,13 @@ public final class VariedTrial {
       this.shifted = new ShiftedSources(work.resolve("shifted"));
       // In C, the suite has a stub for each of these functions.
       this.variedFunctions = compiler.build().cpp() ? variedFunctions() : Set.of();
-      for (int part = 0; part < compiler.build().parts().size(); part++) {
-        preprocess(part, sample, work);
+      List<BuildInfluences> found =
+          Parallel.map(
+              IntStream.range(0, compiler.build().parts().size()).boxed().toList(),
+              processors,
+              part -> preprocess(part, sample, work));
+      for (int part = 0; part < found.size(); part++) {
+        note(part, found.get(part));
         if (hasObject(part)
             && !Collections.disjoint(
                 variedFunctions,
@@ -127,13 +132,23 @@ public final class VariedTrial {
         compiler.scratch());
   }
 
-  private void preprocess(int part, String sample, Path work) throws IOException {
+  private BuildInfluences preprocess(int part, String sample, Path work) {
     List<String> command =
         part == 0
             ? Stream.concat(compiler.command().stream(), Stream.of("-")).toList()
             : compiler.command(compiler.build().parts().get(part), List.of());
-    BuildInfluences found =
-        BuildInfluences.of(command, part == 0 ? sample : "", compiler.folder(), work);
+    try {
+      return BuildInfluences.of(
+          command,
+          part == 0 ? sample : "",
+          compiler.folder(),
+          Files.createTempDirectory(work, "part"));
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(work, e);
+    }
+  }
+
+  private void note(int part, BuildInfluences found) throws IOException {
     if (!found.influences().isEmpty()) {
       ofBuild.addAll(found.influences());
       shiftedParts.add(part);

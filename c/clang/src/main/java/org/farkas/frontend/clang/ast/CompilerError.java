@@ -27,9 +27,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param places its own, and then those of its notes: the includes, macros and instances of
  *     templates that lead to it
+ * @param notes their messages
  */
 @NullMarked
-public record CompilerError(String message, List<Place> places) {
+public record CompilerError(String message, List<Place> places, List<String> notes) {
   /** A line as {@code #line} numbers it. The file is empty for an error of the command line. */
   public record Place(String file, int line) {}
 
@@ -66,7 +67,11 @@ public record CompilerError(String message, List<Place> places) {
     try (PointerScope _ = new PointerScope()) {
       return new CompilerError(
           clang_getDiagnosticSpelling(error).getString(),
-          IncludeErrors.withNotes(error).map(CompilerError::placeOf).distinct().toList());
+          IncludeErrors.withNotes(error).map(CompilerError::placeOf).distinct().toList(),
+          IncludeErrors.withNotes(error)
+              .skip(1)
+              .map(it -> clang_getDiagnosticSpelling(it).getString())
+              .toList());
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.frontend.clang.ast.CompilerError;
 import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.frontend.clang.instrument.VolatileAccesses;
@@ -35,8 +36,6 @@ public final class MutatedText {
           """
               .formatted(MutantSwitch.FUNCTION);
 
-  private static final Pattern ERROR =
-      Pattern.compile("(?m)^(.*?):(\\d+):\\d+: (?:fatal )?error: ");
   private static final Pattern INSTANTIATION =
       Pattern.compile("in instantiation of function template specialization '.*?(\\w+)<");
 
@@ -187,32 +186,34 @@ public final class MutatedText {
    * Leaves out the mutants at the places of a compiler's errors; no run reaches them then. Returns
    * whether there are any.
    */
-  public boolean dropRefused(String messages) {
+  public boolean dropRefused(List<CompilerError> errors) {
     boolean dropped = false;
-    for (Matcher error = ERROR.matcher(messages); error.find(); ) {
-      String file = error.group(1);
-      int line = Integer.parseInt(error.group(2));
-      dropped |= drop(file, line, 0);
+    for (CompilerError each : errors) {
+      dropped |= drop(each.places().getFirst(), 0);
+      for (String note : each.notes()) {
+        dropped |= dropSwappedArguments(note);
+      }
     }
-    for (Matcher note = INSTANTIATION.matcher(messages); note.find(); ) {
-      // Clang names only the first call for which swapped arguments give a bad instance.
-      Predicate<String> calls = Pattern.compile("\\b" + note.group(1) + " ?[(<]").asPredicate();
-      dropped |=
-          changes.removeIf(
-              each ->
-                  each.mutant().kind() == Mutant.Kind.SWAPPED_ARGUMENTS
-                      && calls.test(each.mutant().text()));
-    }
-    for (Matcher error = ERROR.matcher(messages); !dropped && error.find(); ) {
-      dropped = drop(error.group(1), Integer.parseInt(error.group(2)), NEARBY_LINES);
-    }
-    return dropped;
+    return dropped || errors.stream().anyMatch(it -> drop(it.places().getFirst(), NEARBY_LINES));
   }
 
-  private boolean drop(String file, int line, int distance) {
+  /** Clang names only the first call for which swapped arguments give a bad instance. */
+  private boolean dropSwappedArguments(String note) {
+    Matcher template = INSTANTIATION.matcher(note);
+    if (!template.find()) {
+      return false;
+    }
+    Predicate<String> calls = Pattern.compile("\\b" + template.group(1) + " ?[(<]").asPredicate();
     return changes.removeIf(
         each ->
-            each.mutant().where().file().equals(file)
-                && Math.abs(each.mutant().where().line() - line) <= distance);
+            each.mutant().kind() == Mutant.Kind.SWAPPED_ARGUMENTS
+                && calls.test(each.mutant().text()));
+  }
+
+  private boolean drop(CompilerError.Place place, int distance) {
+    return changes.removeIf(
+        each ->
+            each.mutant().where().file().equals(place.file())
+                && Math.abs(each.mutant().where().line() - place.line()) <= distance);
   }
 }

@@ -19,8 +19,11 @@ static inline void show_thrown(const std::exception &thrown) {
   show_word(("throws " + name).c_str());
   if (message.find(' ') < message.find("::") && message.find('/') == message.npos) show_text(message);
 }
+static inline void show_caught() {
+  try { throw; } catch (const std::exception &thrown) { show_thrown(thrown); } catch (...) { show_word("throws"); }
+}
 #define ROW_QUIETLY(...) try { __VA_ARGS__; } catch (...) {}
-#define TRY(...) try { __VA_ARGS__; } catch (const std::exception &thrown) { show_thrown(thrown); } catch (...) { show_word("throws"); }
+#define TRY(...) try { __VA_ARGS__; } catch (...) { show_caught(); }
 #else
 #define ROW_QUIETLY(...) __VA_ARGS__
 #define TRY(...) __VA_ARGS__

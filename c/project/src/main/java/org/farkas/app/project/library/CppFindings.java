@@ -33,7 +33,7 @@ record CppFindings(CppLibrary library) {
 
   /** Its text, with one byte in each char. */
   String print(SequencedMap<String, LibraryCalls> tests) {
-    boolean opensFiles = library.externals.stream().anyMatch(Externals::opensFiles);
+    boolean opensFiles = library.linked().externals().stream().anyMatch(Externals::opensFiles);
     List<LinkedCppSuite.Body> bodies =
         tests.entrySet().stream()
             .map(
@@ -45,7 +45,7 @@ record CppFindings(CppLibrary library) {
                         true))
             .toList();
     return LibraryCalls.asBytes(
-        library.suite.findings(library.api().cpp().orElseThrow(), bodies, command()));
+        library.linked().suite().findings(library.api().cpp().orElseThrow(), bodies, command()));
   }
 
   /** How the user builds it. */
@@ -57,7 +57,7 @@ record CppFindings(CppLibrary library) {
             List.of(program + ".cpp"),
             library.sources().stream().map(SuiteBuild.Part::source).toList(),
             List.of(Confinement.OBJECT),
-            library.installed,
+            library.linked().installed(),
             List.of("-o", program))
         .flatMap(List::stream)
         .map(Shell::word)

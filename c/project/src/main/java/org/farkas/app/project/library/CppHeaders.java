@@ -3,6 +3,7 @@ package org.farkas.app.project.library;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.scope.ProjectUsage;
 import org.farkas.app.project.sources.BuildTarget;
+import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.api.CppInterface;
@@ -37,18 +39,22 @@ record CppHeaders(List<Path> headers, List<Path> included, List<Path> sources) {
   /**
    * Chooses the headers, which may not compile. A project of one file without headers is its own
    * header, and so are the files of fixtures.
+   *
+   * @param late the batches that are not compiled yet
    */
   static CppHeaders of(
       List<LibraryFile> files,
+      List<List<ModuleSource>> late,
       List<Path> ofFixtures,
       List<String> flags,
       ProjectTexts texts,
       LibraryContext context)
       throws IOException {
+    Set<Path> all = new LinkedHashSet<>();
+    files.forEach(it -> all.addAll(it.headers()));
+    context.map(late, new FileBatches(context)::headersOf).forEach(all::addAll);
     List<Path> included =
-        files.stream()
-            .flatMap(it -> it.headers().stream())
-            .distinct()
+        all.stream()
             .filter(it -> it.startsWith(context.root()) && context.sources().measured().test(it))
             .toList();
     List<Path> headers = new ArrayList<>(choose(included, flags, texts, context));
@@ -56,8 +62,9 @@ record CppHeaders(List<Path> headers, List<Path> included, List<Path> sources) {
     if (ofC.size() < headers.size()) {
       headers.removeAll(ofC);
     }
-    headers.addAll(generated(files, texts, context));
+    headers.addAll(generated(all, texts, context));
     if (headers.isEmpty()
+        && late.isEmpty()
         && files.size() == 1
         && files.getFirst().sources().size() == 1
         && !files.getFirst().hasMain()
@@ -185,12 +192,10 @@ record CppHeaders(List<Path> headers, List<Path> included, List<Path> sources) {
 
   /** Those that the build writes, as from {@code name.h.in}, and installs. */
   private static List<Path> generated(
-      List<LibraryFile> files, ProjectTexts texts, LibraryContext context) {
+      Set<Path> included, ProjectTexts texts, LibraryContext context) {
     Path folder = ProjectFiles.real(context.layout().resolve("generated"));
     Set<String> installed = texts.installedHeaders();
-    return files.stream()
-        .flatMap(it -> it.headers().stream())
-        .distinct()
+    return included.stream()
         .filter(it -> it.startsWith(folder) && !context.sources().measured().test(it))
         .filter(it -> installed.contains(String.valueOf(it.getFileName())))
         .toList();

@@ -5,8 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -14,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.Piece;
@@ -65,19 +68,27 @@ final class CppLibrary extends OpenLibrary {
   final Choices choices;
   private final UsageExamples examples;
   private final ThunkObject thunks;
-  private final LibraryProgram program;
-  private final LibraryProgram measured;
+  private final Optional<ArrivingFiles> late;
   private final List<String> meterFlags;
   private final Map<String, String> uncallable = new TreeMap<>();
-  final LinkedCppSuite suite;
-  private final List<String> plainObjects;
+  private final Map<SuiteBuild.Part, String> plainObjects = new HashMap<>();
   private final MarkedHeaders markedHeaders;
-  private final long frameworkMillis;
+  private final Framework framework;
   private final long openingMillis;
-  final Set<String> externals;
+  private Linked linked;
 
-  /** The flags for the shared libraries of this machine that it calls. */
-  final List<String> installed = new ArrayList<>();
+  /**
+   * The files that it has so far, as one program.
+   *
+   * @param measured what the instrumented suite is linked with
+   * @param installed the flags for the shared libraries of this machine that it calls
+   */
+  record Linked(
+      LibraryProgram program,
+      LibraryProgram measured,
+      Set<String> externals,
+      List<String> installed,
+      LinkedCppSuite suite) {}
 
   /** A framework, and how long its header takes to compile. */
   private record Framework(Optional<TestFramework> kind, long millis) {}
@@ -101,27 +112,30 @@ final class CppLibrary extends OpenLibrary {
    * sources for the trial.
    *
    * @param own the first is a C++ file
+   * @param late has its other files, which {@link #complete} adds
    */
   CppLibrary(
       String unit,
       List<LibraryFile> own,
+      Optional<ArrivingFiles> late,
       Choices choices,
       ProjectTexts texts,
       LibraryContext context)
       throws IOException {
     super(unit, own, choices.tolerated, context);
     this.choices = choices;
+    this.late = late;
     long startMillis = context.whole().nowMillis();
     List<Path> ofFixtures = choices.fixtures.stream().map(LibraryOptions.Fixture::file).toList();
     CppHeaders chosen =
         choices.headers.isPresent()
             ? choices.headers.get()
-            : CppHeaders.of(own, ofFixtures, flagsOfCalls(), texts, context);
+            : CppHeaders.of(own, lateBatches(), ofFixtures, flagsOfCalls(), texts, context);
     CppHeaders.Read read;
     // Most often all headers compile, so their decisions are read beside their calls.
     try (Background<MarkedHeaders> ahead =
         Background.start("headers", () -> context.run(this::readHeaders, chosen))) {
-      read = chosen.read(flagsOfCalls(), callers(texts), context);
+      read = chosen.read(flagsOfCalls(), callers(texts, chosen), context);
       this.exposed = read.exposed();
       this.markedHeaders = exposed.equals(chosen) ? ahead.result() : readHeaders(exposed);
     }
@@ -136,15 +150,17 @@ final class CppLibrary extends OpenLibrary {
             declared.constants().keySet());
     texts.callers().forEach(examples::read);
     try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
-        Background<Framework> framework =
+        Background<Framework> found =
             Background.start("framework", () -> framework(choices.storedFramework));
-        PlainObjects plain =
-            compile(build(unit + ".cpp", List.of(), List.of()), plainSources(), beside.path())) {
+        PlainObjects plain = compilePlain(plainSources(), beside)) {
       this.thunks =
           ThunkObject.compile(
               declared.without(restricted(declared, choices.wanted)),
               examples,
-              markedHeaders.forThunks(LibraryFile.endSlot(files), flagsOfCalls()),
+              markedHeaders.forThunks(
+                  late.map(it -> it.slots)
+                      .orElseGet(() -> new SlotRanges(LibraryFile.endSlot(files))),
+                  flagsOfCalls()),
               context.newFolder());
       noteUncallable(declared);
       if (!thunks.lostFunctions().isEmpty() && !isInternal()) {
@@ -154,48 +170,106 @@ final class CppLibrary extends OpenLibrary {
                 "warning: test_%s makes no call of %s, because the calls that Farkas chose do not compile; --verbose shows why"
                     .formatted(unit, Suggestions.listing(thunks.lostFunctions())));
       }
-      List<LibraryObject> objects =
-          Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
-              .toList();
-      this.externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
-      Set<String> undefined = undefined(externals);
-      if (!undefined.isEmpty() && installed.addAll(InstalledLibraries.flagsFor(undefined))) {
-        undefined = undefined(undefined);
-      }
-
-      Map<String, String> replacements = Externals.ofCpp(externals, undefined);
-      this.program =
-          new LibraryProgram(objects, replacements, Language.CPP, linkFlags(), context.newFolder());
-      // The variables of the sources must exist once, so the suite's own marked copy replaces the
-      // thunks.
-      this.measured =
-          isInternal() ? program.without(thunks.object(), context.newFolder()) : program;
       this.meterFlags = markedHeaders.flagsForMeter(thunks, flagsOfCalls(), context.newFolder());
-      // Stored suites number the stubs for their sources first.
-      List<String> missing =
-          undefined.stream()
-              .sorted(
-                  Comparator.comparing(
-                          (String it) ->
-                              files.stream()
-                                  .noneMatch(file -> file.symbols().needed().contains(it)))
-                      .thenComparing(it -> it))
-              .toList();
-      this.suite =
-          new LinkedCppSuite(
-              unit,
-              isInternal(),
-              framework.result().kind(),
-              exposed.preamble(context.tests()::relativize),
-              context.tests().relativize(context.root()) + "/",
-              missing);
-      this.frameworkMillis = framework.result().millis();
-      DebugLog.log(
-          "%s has %d operations from %d headers; it calls %s",
-          unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
+      this.framework = found.result();
       this.openingMillis = context.whole().nowMillis() - startMillis;
-      this.plainObjects = plain.of(sources());
+      List<SuiteBuild.Part> started = sources();
+      late.ifPresent(it -> add(it.take()));
+      this.linked = link();
+      keep(started, plain);
     }
+  }
+
+  private List<List<ModuleSource>> lateBatches() {
+    return late.map(ArrivingFiles::pending).orElse(List.of());
+  }
+
+  /** Returns whether a file has joined. */
+  private boolean add(List<LibraryFile> arrived) {
+    List<LibraryFile> joining = LibraryGroups.joining(arrived, own);
+    own.addAll(joining);
+    joining.stream()
+        .filter(it -> !exposed.has(context.root().resolve(it.source().file())))
+        .forEach(files::add);
+    joining.forEach(it -> DebugLog.log("%s joins %s", LibraryCompiler.names(it.sources()), unit));
+    return !joining.isEmpty();
+  }
+
+  private void keep(List<SuiteBuild.Part> parts, PlainObjects plain) {
+    List<String> objects = plain.of(parts);
+    IntStream.range(0, parts.size()).forEach(i -> plainObjects.put(parts.get(i), objects.get(i)));
+  }
+
+  /** Whether it has all its files, and their objects for the trial. */
+  boolean isComplete() {
+    return lateBatches().isEmpty() && plainObjects.keySet().containsAll(sources());
+  }
+
+  /** Waits for its late files, and links them too. */
+  void complete() throws IOException {
+    if (add(late.map(ArrivingFiles::rest).orElse(List.of()))) {
+      linked = link();
+    }
+    List<PlainObjects.Source> missing =
+        plainSources().stream().filter(it -> !plainObjects.containsKey(it.part())).toList();
+    try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
+        PlainObjects plain = compilePlain(missing, beside)) {
+      keep(missing.stream().map(PlainObjects.Source::part).toList(), plain);
+    }
+  }
+
+  private PlainObjects compilePlain(List<PlainObjects.Source> sources, ScratchFolder beside) {
+    return compile(
+        SuiteBuild.ofCpp(unit + ".cpp", flagsOfSuite(), sources(), List.of(), false)
+            .with(toolchain),
+        sources,
+        beside.path());
+  }
+
+  private Linked link() throws IOException {
+    List<LibraryObject> objects =
+        Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
+            .toList();
+    Set<String> externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
+    List<String> installed = new ArrayList<>();
+    Set<String> undefined = undefined(externals, installed);
+    if (!undefined.isEmpty() && installed.addAll(InstalledLibraries.flagsFor(undefined))) {
+      undefined = undefined(undefined, installed);
+    }
+    Map<String, String> replacements = Externals.ofCpp(externals, undefined);
+    LibraryProgram program =
+        new LibraryProgram(
+            objects, replacements, Language.CPP, linkFlags(installed), context.newFolder());
+    // Stored suites number the stubs for their sources first.
+    List<String> missing =
+        undefined.stream()
+            .sorted(
+                Comparator.comparing(
+                        (String it) ->
+                            files.stream().noneMatch(file -> file.symbols().needed().contains(it)))
+                    .thenComparing(it -> it))
+            .toList();
+    DebugLog.log(
+        "%s has %d operations from %d headers; it calls %s",
+        unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
+    return new Linked(
+        program,
+        // The variables of the sources must exist once, so the suite's own marked copy replaces the
+        // thunks.
+        isInternal() ? program.without(thunks.object(), context.newFolder()) : program,
+        externals,
+        installed,
+        new LinkedCppSuite(
+            unit,
+            isInternal(),
+            framework.kind(),
+            exposed.preamble(context.tests()::relativize),
+            context.tests().relativize(context.root()) + "/",
+            missing));
+  }
+
+  Linked linked() {
+    return linked;
   }
 
   private void noteUncallable(CppInterface declared) {
@@ -206,14 +280,15 @@ final class CppLibrary extends OpenLibrary {
     thunks.lostFunctions().forEach(it -> uncallable.put(it, "its calls do not compile"));
   }
 
-  private ParsedHeaders.Callers callers(ProjectTexts texts) {
+  private ParsedHeaders.Callers callers(ProjectTexts texts, CppHeaders chosen) {
     List<Path> committed =
         Stream.of(".cpp", ".h")
             .map(it -> context.tests().resolve("test_" + unit + it))
             .filter(Files::isRegularFile)
             .map(ProjectFiles::real)
             .toList();
-    return new ParsedHeaders.Callers(texts.callers(), texts.cppCallers(), committed);
+    return new ParsedHeaders.Callers(
+        texts.callers(), texts.cppCallers(chosen.headers()), committed);
   }
 
   private MarkedHeaders readHeaders(CppHeaders headers) throws IOException {
@@ -254,7 +329,11 @@ final class CppLibrary extends OpenLibrary {
         .filter(
             it ->
                 !wanted.test(it)
-                    || !isUnrestricted(it.name(), Stream.ofNullable(definers.get(it.name()))))
+                    || !isUnrestricted(
+                        it.name(),
+                        definers.containsKey(it.name())
+                            ? Stream.of(definers.get(it.name()))
+                            : lateBatches().stream().flatMap(List::stream)))
         .collect(Collectors.toSet());
   }
 
@@ -298,23 +377,25 @@ final class CppLibrary extends OpenLibrary {
   @Override
   Optional<SuiteText> withoutStaleStubs(SuiteText committed) {
     return Optional.of(committed)
-        .filter(it -> it.support().map(Piece::text).anyMatch(suite::isStaleStub))
+        .filter(it -> it.support().map(Piece::text).anyMatch(linked.suite::isStaleStub))
         .map(it -> it.map(piece -> LinkedCppSuite.isStub(piece.text()) ? "" : piece.text()));
   }
 
   @Override
   List<String> unchangedObjects() {
-    return plainObjects;
+    return sources().stream().map(it -> Objects.requireNonNull(plainObjects.get(it))).toList();
   }
 
   @Override
   List<String> meter() {
-    return program.meter(_ -> true);
+    return linked.program.meter(_ -> true);
   }
 
   @Override
   SuiteBuild measuring(SuiteBuild build, Set<String> words) {
-    return build.withObjects(measured.meter(words::contains), true).withPartFlags(meterFlags);
+    return build
+        .withObjects(linked.measured.meter(words::contains), true)
+        .withPartFlags(meterFlags);
   }
 
   @Override
@@ -337,14 +418,15 @@ final class CppLibrary extends OpenLibrary {
     return markedHeaders.overlay();
   }
 
-  private List<String> linkFlags() {
+  private List<String> linkFlags(List<String> installed) {
     return Stream.concat(
             suiteFlags(own.getFirst()).stream().filter("-fopenmp"::equals), installed.stream())
         .toList();
   }
 
-  private Set<String> undefined(Set<String> symbols) throws IOException {
-    return LibraryProgram.undefined(symbols, toolchain, true, linkFlags(), context.newFolder());
+  private Set<String> undefined(Set<String> symbols, List<String> installed) throws IOException {
+    return LibraryProgram.undefined(
+        symbols, toolchain, true, linkFlags(installed), context.newFolder());
   }
 
   /**
@@ -354,12 +436,12 @@ final class CppLibrary extends OpenLibrary {
    */
   @Override
   Optional<TrialCosts> trialCosts() {
-    int builds = externals.stream().anyMatch(Externals::countsProcessors) ? 2 : 1;
+    int builds = linked.externals.stream().anyMatch(Externals::countsProcessors) ? 2 : 1;
     long perThunk = headerMillis() / Math.max(1, api().operations().size());
     return Optional.of(
             new TrialCosts(
-                builds * (2 * frameworkMillis + headerMillis() * 5 / 4),
-                Math.max(perThunk, 2 * frameworkMillis / TESTS_PER_FRAMEWORK)))
+                builds * (2 * framework.millis + headerMillis() * 5 / 4),
+                Math.max(perThunk, 2 * framework.millis / TESTS_PER_FRAMEWORK)))
         .filter(_ -> context.hasDeadline());
   }
 
@@ -395,7 +477,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   LibraryProgram program() {
-    return program;
+    return linked.program;
   }
 
   @Override
@@ -420,7 +502,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   Path engine() {
-    return program.engine(List.of(), toolchain);
+    return linked.program.engine(List.of(), toolchain);
   }
 
   List<SuiteBuild.Part> sources() {
@@ -451,7 +533,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   List<String> plainObjects(Draft draft) {
-    return plainObjects;
+    return unchangedObjects();
   }
 
   /** Those for the file with the tests. Their paths start at its folder. */
@@ -464,7 +546,7 @@ final class CppLibrary extends OpenLibrary {
             file,
             Stream.concat(flagsOfSuite().stream(), more.stream()).toList(),
             sources(),
-            Stream.concat(libraries.stream(), linkFlags().stream()).toList(),
+            Stream.concat(libraries.stream(), linkFlags(linked.installed).stream()).toList(),
             false)
         .with(toolchain);
   }
@@ -474,12 +556,12 @@ final class CppLibrary extends OpenLibrary {
     return new Draft(
         new SuiteText(
             Map.of(
-                suite.fileName(),
-                LibraryCalls.asBytes(suite.text(api().cpp().orElseThrow(), sheet)))),
+                linked.suite.fileName(),
+                LibraryCalls.asBytes(linked.suite.text(api().cpp().orElseThrow(), sheet)))),
         build(
-            suite.fileName(),
-            suite.catchStyle().map(CatchStyle::flag).stream().toList(),
-            suite.libraries()),
+            linked.suite.fileName(),
+            linked.suite.catchStyle().map(CatchStyle::flag).stream().toList(),
+            linked.suite.libraries()),
         List.of());
   }
 
@@ -489,16 +571,17 @@ final class CppLibrary extends OpenLibrary {
             unit,
             isInternal(),
             Optional.empty(),
-            suite.includes(),
-            suite.project(),
-            suite.missing())
+            linked.suite.includes(),
+            linked.suite.project(),
+            linked.suite.missing())
         .text(api().cpp().orElseThrow(), sheet);
   }
 
   @Override
   SuiteCompiler plainCompiler() {
     return compiler(
-        build(suite.fileName(), List.of(projectFlag()), List.of("-pthread")), context.tests());
+        build(linked.suite.fileName(), List.of(projectFlag()), List.of("-pthread")),
+        context.tests());
   }
 
   @Override

@@ -219,6 +219,7 @@ final class InternalSuites {
         new CppLibrary(
             unit,
             files,
+            Optional.empty(),
             new CppLibrary.Choices(
                 Optional.of(library.exposed.after(paths)),
                 library.choices.fixtures(),

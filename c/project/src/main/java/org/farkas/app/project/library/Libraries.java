@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.farkas.app.committed.RecordFile;
 import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.app.project.module.LibraryCredit;
+import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.run.StoredLibrary;
@@ -31,6 +32,7 @@ import org.farkas.report.LibraryFunnel;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.source.language.Language;
+import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -52,6 +54,9 @@ public final class Libraries {
 
   /** The builds of a C++ library take about four times as long as the reading of its files. */
   private static final double CPP_READING_SHARE = 0.2;
+
+  /** After this share, no further file starts to join. */
+  private static final double CPP_JOINING_SHARE = 0.4;
 
   private final LibraryContext context;
   private final LibraryOptions wishes;
@@ -208,56 +213,78 @@ public final class Libraries {
       return;
     }
     context.user().status("library", "testing through the public interface");
-    long compileMillis =
-        isMostlyCpp ? (long) (CPP_READING_SHARE * options.totalMillis().orElse(0)) : millis;
-    LibraryCompiler compiler =
-        new LibraryCompiler(
-            context,
-            Optional.of(context.whole().slice(Math.max(compileMillis, LEAST_COMPILE_MILLIS)))
-                .filter(_ -> context.hasDeadline() && unjudged.isEmpty()));
+    long total = options.totalMillis().orElse(0);
+    Optional<Budget> reading = limit(isMostlyCpp ? (long) (CPP_READING_SHARE * total) : millis);
+    ArrivingFiles.Limits limits =
+        new ArrivingFiles.Limits(
+            reading.orElse(context.whole()),
+            limit(isMostlyCpp ? (long) (CPP_JOINING_SHARE * total) : millis)
+                .orElse(context.whole()));
     // C files that only serve the C++ code get the time that this leaves.
     boolean onlyServes = isMostlyCpp && measuredC == 0;
-    List<LibraryFile> files = new ArrayList<>(onlyServes ? List.of() : compiler.all(ofC, 0));
+    List<LibraryFile> files =
+        new ArrayList<>(onlyServes ? List.of() : new LibraryCompiler(context, reading).all(ofC, 0));
     int cSlots = LibraryFile.endSlot(files);
     List<LibraryFile> cppFiles = new ArrayList<>();
-    if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
-      attempt("the C++ code", () -> cppFiles.addAll(compiler.asManyAsFit(ofCpp, cSlots)));
-    }
-    if (onlyServes) {
-      files.addAll(compiler.asManyAsFit(ofC, LibraryFile.endSlot(cppFiles)));
-    }
-    DebugLog.log("the libraries are compiled after %d ms", time.elapsedMillis());
     ProjectTexts texts = new ProjectTexts(context);
-    long left = Math.max(millis / 4, time.remainingMillis());
-    ToDoubleFunction<List<LibraryFile>> part =
-        group -> slots(group) / (double) Math.max(1, cSlots + slots(cppFiles));
-    if (wants(Language.C)) {
-      LibraryGroups.of(
-              files.stream()
-                  .filter(it -> !(it.hasMain() && context.isForCeedling(it.source())))
-                  .toList(),
-              context.sources().targets())
+    try (ArrivingFiles arriving = new ArrivingFiles(context, limits, cSlots)) {
+      if (wants(Language.CPP) && ofCpp.stream().anyMatch(context::isMeasured)) {
+        // Only the symbols of all files show which targets make one program.
+        boolean opensEarly = reading.isPresent() && ofC.isEmpty() && isOneLibrary(ofCpp);
+        attempt("the C++ code", () -> cppFiles.addAll(arriving.first(ofCpp, opensEarly)));
+      }
+      if (onlyServes) {
+        try (ArrivingFiles serving =
+            new ArrivingFiles(context, limits, LibraryFile.endSlot(cppFiles))) {
+          files.addAll(serving.first(ofC, /* opensEarly= */ false));
+        }
+      }
+      DebugLog.log("the libraries are compiled after %d ms", time.elapsedMillis());
+      long left = Math.max(millis / 4, time.remainingMillis());
+      ToDoubleFunction<List<LibraryFile>> part =
+          group -> slots(group) / (double) Math.max(1, cSlots + slots(cppFiles));
+      if (wants(Language.C)) {
+        LibraryGroups.of(
+                files.stream()
+                    .filter(it -> !(it.hasMain() && context.isForCeedling(it.source())))
+                    .toList(),
+                context.sources().targets())
+            .forEach(
+                (target, group) ->
+                    runOne(
+                        new Group(target, group, List.of(), false, Optional.empty()),
+                        texts,
+                        left,
+                        part.applyAsDouble(group)));
+      }
+      Optional<ArrivingFiles> late = Optional.of(arriving).filter(it -> !it.pending().isEmpty());
+      LibraryGroups.of(cppFiles, context.sources().targets())
           .forEach(
               (target, group) ->
                   runOne(
-                      new Group(target, group, List.of(), false),
+                      new Group(
+                          target, LibraryGroups.withNeeded(group, files), List.of(), false, late),
                       texts,
                       left,
                       part.applyAsDouble(group)));
     }
-    LibraryGroups.of(cppFiles, context.sources().targets())
-        .forEach(
-            (target, group) ->
-                runOne(
-                    new Group(target, LibraryGroups.withNeeded(group, files), List.of(), false),
-                    texts,
-                    left,
-                    part.applyAsDouble(group)));
     internals.forEach(it -> attempt("the internal code", () -> runInternal(it)));
     if (wants(Language.C)) {
       int firstSlot = Math.max(cSlots, LibraryFile.endSlot(cppFiles));
       attempt("a program", () -> runPrograms(context.programs(ofC), files, firstSlot, texts));
     }
+  }
+
+  /** The time for compiling. A committed suite needs all its files, so it has no such limit. */
+  private Optional<Budget> limit(long millis) {
+    return Optional.of(context.whole().slice(Math.max(millis, LEAST_COMPILE_MILLIS)))
+        .filter(_ -> context.hasDeadline() && unjudged.isEmpty());
+  }
+
+  private boolean isOneLibrary(List<ModuleSource> sources) {
+    List<BuildTarget> targets =
+        sources.stream().map(context.sources().targets()).distinct().toList();
+    return targets.size() == 1 && targets.getFirst().kind() == BuildTarget.Kind.LIBRARY;
   }
 
   /** The committed suites of a library's internal code, and then new ones while there is time. */
@@ -311,7 +338,12 @@ public final class Libraries {
               List<LibraryFile> all = LibraryGroups.withNeeded(group, ofLibraries);
               if (group.stream().anyMatch(LibraryFile::hasMain)) {
                 runOne(
-                    new Group(target, group, all.subList(group.size(), all.size()), true),
+                    new Group(
+                        target,
+                        group,
+                        all.subList(group.size(), all.size()),
+                        true,
+                        Optional.empty()),
                     texts,
                     millis,
                     slots(group) / (double) Math.max(1, slots(files)));
@@ -336,9 +368,14 @@ public final class Libraries {
    *
    * @param linked further files that it needs. They have a suite of their own.
    * @param isProgram whether it is a program beside the project's libraries
+   * @param late has the files that are still being compiled
    */
   private record Group(
-      String target, List<LibraryFile> own, List<LibraryFile> linked, boolean isProgram) {}
+      String target,
+      List<LibraryFile> own,
+      List<LibraryFile> linked,
+      boolean isProgram,
+      Optional<ArrivingFiles> late) {}
 
   private void runOne(Group files, ProjectTexts texts, long allMillis, double part) {
     List<LibraryFile> group = files.own;
@@ -383,6 +420,7 @@ public final class Libraries {
                               : new CppLibrary(
                                   unit,
                                   it,
+                                  files.late,
                                   new CppLibrary.Choices(
                                       Optional.empty(),
                                       fixturesIn(Language.CPP),
@@ -393,12 +431,17 @@ public final class Libraries {
                                   context),
                       group);
               if (stored.isPresent() || isWorthSearching(library)) {
+                LibrarySeeds seeds = new LibrarySeeds(library, texts);
+                List<Scenario> early =
+                    library instanceof CppLibrary cpp
+                        ? context.run(it -> EarlySearch.untilComplete(it, seeds), cpp)
+                        : List.of();
                 LibraryRun run = context.run(it -> new LibraryRun(it, stored, part), library);
                 LibraryReport report =
                     context.run(
                         it ->
                             run.run(
-                                new LibrarySeeds(it, texts),
+                                seeds.after(early),
                                 () ->
                                     searchMillis(it, millis, share)
                                         - InternalSuites.reserveMillis(it, share),

@@ -4,13 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.project.sources.ModuleSource;
@@ -20,7 +16,6 @@ import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FrontEndPass;
 import org.farkas.frontend.clang.MeasuredSource;
-import org.farkas.frontend.clang.instrument.HitMarks;
 import org.farkas.job.Suggestions;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
@@ -41,7 +36,10 @@ final class LibraryCompiler {
   private final Budget time;
 
   /** The text is empty for a single file in which nothing is measured. */
-  private record Read(List<ModuleSource> batch, Optional<MeasuredSource> text) {}
+  record Read(List<ModuleSource> batch, Optional<MeasuredSource> text) {}
+
+  /** A text that has its slots. */
+  record Numbered(Read read, Optional<LibraryObject.Marked> marks) {}
 
   LibraryCompiler(LibraryContext context, Optional<Budget> limit) {
     this.context = context;
@@ -58,54 +56,18 @@ final class LibraryCompiler {
               requireTime();
               return read(it);
             });
-    return compile(
-        read,
-        firstSlot,
-        _ -> {
-          requireTime();
-          return true;
-        });
-  }
-
-  /**
-   * Compiles the files whose reading starts before the limit, and names the others. This suits C++,
-   * where no test may reach a missing function, so the tests hold when the other files join.
-   */
-  List<LibraryFile> asManyAsFit(List<ModuleSource> sources, int firstSlot) {
-    Map<Boolean, List<ModuleSource>> byBundled =
-        sources.stream().collect(Collectors.partitioningBy(this::isBundled));
-    List<List<ModuleSource>> all =
-        new ArrayList<>(batches.of(byBundled.getOrDefault(false, List.of())));
-    all.addAll(batches.of(byBundled.getOrDefault(true, List.of())));
-    Set<ModuleSource> late = ConcurrentHashMap.newKeySet();
-    List<List<Read>> read =
-        context.map(
-            all,
+    List<Numbered> numbered =
+        number(read.stream().flatMap(List::stream).toList(), new SlotRanges(firstSlot));
+    return context
+        .map(
+            numbered,
             it -> {
-              if (time.over() && all.indexOf(it) >= context.options().cores()) {
-                late.addAll(it);
-                return List.of();
-              }
-              return read(it);
-            });
-    // A file without marks has cost little so far.
-    List<LibraryFile> files =
-        compile(
-            read,
-            firstSlot,
-            it -> !(time.over() && isBundled(it.batch.getFirst()) && late.addAll(it.batch)));
-    if (!late.isEmpty()) {
-      context
-          .user()
-          .note(
-              "warning: there is no time to compile %s for the library tests; the next run adds them"
-                  .formatted(names(sources.stream().filter(late::contains).toList())));
-    }
-    return files;
-  }
-
-  private boolean isBundled(ModuleSource source) {
-    return context.sources().isBundled().test(context.root().resolve(source.file()));
+              requireTime();
+              return compile(it);
+            })
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private void requireTime() {
@@ -115,35 +77,18 @@ final class LibraryCompiler {
     }
   }
 
-  private List<LibraryFile> compile(
-      List<List<Read>> parts, int firstSlot, Predicate<Read> isInTime) {
-    List<Read> read = parts.stream().flatMap(List::stream).toList();
-    List<Optional<LibraryObject.Marked>> marks = new ArrayList<>();
-    int next = firstSlot;
-    for (Read each : read) {
-      int first = next;
-      marks.add(
-          each.text.map(
-              it -> new LibraryObject.Marked(it.model(), new HitMarks(it.model()), first)));
-      next = marks.getLast().map(LibraryObject.Marked::endSlot).orElse(first);
+  List<Numbered> number(List<Read> texts, SlotRanges slots) {
+    return texts.stream().map(it -> new Numbered(it, it.text.map(slots::take))).toList();
+  }
+
+  /** Empty if it does not compile. */
+  Optional<LibraryFile> compile(Numbered text) throws IOException {
+    try {
+      return Optional.of(compile(text.read, text.marks));
+    } catch (DiagnosticException e) {
+      leaveOut(text.read.batch, e);
+      return Optional.empty();
     }
-    return context
-        .map(
-            IntStream.range(0, read.size()).boxed().toList(),
-            i -> {
-              if (!isInTime.test(read.get(i))) {
-                return List.<LibraryFile>of();
-              }
-              try {
-                return List.of(compile(read.get(i), marks.get(i)));
-              } catch (DiagnosticException e) {
-                leaveOut(read.get(i).batch, e);
-                return List.<LibraryFile>of();
-              }
-            })
-        .stream()
-        .flatMap(List::stream)
-        .toList();
   }
 
   private LibraryFile compile(Read read, Optional<LibraryObject.Marked> marks) throws IOException {
@@ -180,12 +125,12 @@ final class LibraryCompiler {
                 .formatted(names(files), reason.lines().findFirst().orElse("")));
   }
 
-  private static String names(List<ModuleSource> files) {
+  static String names(List<ModuleSource> files) {
     return Suggestions.listing(files.stream().map(it -> it.file().toString()).toList());
   }
 
   /** A batch that cannot be read as one text is read in parts. */
-  private List<Read> read(List<ModuleSource> batch) throws IOException {
+  List<Read> read(List<ModuleSource> batch) throws IOException {
     List<List<ModuleSource>> parts;
     try {
       Optional<MeasuredSource> text = text(batch);

@@ -45,13 +45,22 @@ import org.jspecify.annotations.NullMarked;
 
 /** Confirms faults by running their printed calls, ranks them, and keeps them for later runs. */
 @NullMarked
-record LibraryFaults(OpenLibrary library) {
+final class LibraryFaults {
   private static final double EXTREME = 1 << 16;
   private static final int MAX_SHOWN_CALL = 60;
 
   /** Such a file has other code for a build with sanitizers, which would not show the fault. */
   private static final Pattern KNOWS_SANITIZERS =
       Pattern.compile("__SANITIZE_ADDRESS__|address_sanitizer");
+
+  private final OpenLibrary library;
+
+  /** By their texts, the programs that are built. */
+  private final Map<String, Path> programs = new HashMap<>();
+
+  LibraryFaults(OpenLibrary library) {
+    this.library = library;
+  }
 
   private String program() {
     return ProjectLayout.TESTS
@@ -64,8 +73,23 @@ record LibraryFaults(OpenLibrary library) {
     return RecordFile.FOLDER + "/" + library.unit + "_findings.json";
   }
 
-  /** The findings among some new faults and those of earlier runs, one for each line. */
-  List<RankedFinding> confirm(List<Scenario> fresh) throws IOException {
+  /** Builds the program that {@link #confirm} will need. Returns whether there is one. */
+  boolean prepare(List<Scenario> fresh) throws IOException {
+    SequencedMap<String, LibraryCalls> tests = testsOf(fresh);
+    if (!tests.isEmpty()) {
+      built(tests);
+    }
+    return !tests.isEmpty();
+  }
+
+  private Path built(SequencedMap<String, LibraryCalls> tests) throws IOException {
+    String text = library.printCalls(tests);
+    Path program = programs.containsKey(text) ? programs.get(text) : library.buildChecked(text);
+    programs.put(text, program);
+    return program;
+  }
+
+  private SequencedMap<String, LibraryCalls> testsOf(List<Scenario> fresh) {
     LibraryContext context = library.context;
     SequencedMap<String, LibraryCalls> tests = new LinkedHashMap<>();
     Stream.concat(
@@ -82,11 +106,16 @@ record LibraryFaults(OpenLibrary library) {
                         + "_"
                         + it.scenario().id().substring(0, 6),
                     it));
+    return tests;
+  }
+
+  /** The findings among some new faults and those of earlier runs, one for each line. */
+  List<RankedFinding> confirm(List<Scenario> fresh) throws IOException {
+    SequencedMap<String, LibraryCalls> tests = testsOf(fresh);
     if (tests.isEmpty()) {
       return List.of();
     }
-    String text = library.printCalls(tests);
-    Map<String, List<FaultRun>> runs = FaultRun.of(library.buildChecked(text));
+    Map<String, List<FaultRun>> runs = FaultRun.of(built(tests));
     Map<SourceSpan, RankedFinding> best = new TreeMap<>();
     Map<RankedFinding, LibraryCalls> shownBy = new HashMap<>();
     tests.forEach(

@@ -81,6 +81,17 @@ final class LibraryGroups {
     return groups;
   }
 
+  /** Those of some late files that define no symbol a second time. */
+  static List<LibraryFile> joining(List<LibraryFile> late, List<LibraryFile> group) {
+    List<LibraryFile> all = new ArrayList<>(group);
+    for (LibraryFile each : late) {
+      if (!share(all, SymbolTable.Linkage::strong, List.of(each))) {
+        all.add(each);
+      }
+    }
+    return all.subList(group.size(), all.size());
+  }
+
   /** The files of a C++ library, and after them the C files that they need. */
   static List<LibraryFile> withNeeded(List<LibraryFile> own, List<LibraryFile> ofC) {
     List<LibraryFile> all = new ArrayList<>(own);

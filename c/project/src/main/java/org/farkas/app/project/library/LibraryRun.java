@@ -29,6 +29,7 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.requirements.TestLink;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.app.run.StoredLibrary;
+import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -48,6 +49,7 @@ import org.farkas.report.LibraryFunnel;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.rows.Row;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.trace.Observations;
 import org.jspecify.annotations.NullMarked;
@@ -64,6 +66,7 @@ final class LibraryRun {
   private final Ownership team;
   private final LibraryTrial trial;
   private final LibraryVariation variation;
+  private final LibraryFaults findings;
   private final List<ModuleReport.Change> changes = new ArrayList<>();
   private final List<Scenario> faults = new ArrayList<>();
 
@@ -116,6 +119,7 @@ final class LibraryRun {
       throw LibraryProgram.failure(missing.get());
     }
     this.team = Ownership.of(suite.text(), before);
+    this.findings = new LibraryFaults(library);
     this.trial = new LibraryTrial(library, suite);
     this.variation = new LibraryVariation(library, trial.plainObjects);
   }
@@ -171,7 +175,7 @@ final class LibraryRun {
     }
     context.map(
         List.<LibraryContext.Task<LibraryCredit, Boolean>>of(
-            it -> it.findings().addAll(new LibraryFaults(library).confirm(faults)),
+            it -> it.findings().addAll(findings.confirm(faults)),
             it ->
                 library instanceof CLibrary ofC
                     && new ReachedStates(ofC, trial.plainObjects)
@@ -248,7 +252,7 @@ final class LibraryRun {
       slots.forEach(
           (test, own) ->
               record.scenariosOf(test).stream()
-                  .filter(it -> it.operations().stream().allMatch(new LibraryFaults(library)::fits))
+                  .filter(it -> it.operations().stream().allMatch(findings::fits))
                   .forEach(it -> all.add(new ReachedStates.Reaching(LibraryCalls.of(it), own))));
     }
     return all;
@@ -508,8 +512,10 @@ final class LibraryRun {
       return;
     }
     NewRows fresh = new NewRows(library, trial, variation, suite, team);
-    NewRows.Delivery delivery =
-        fresh.deliver(NewRows.print(source, rows, suite.text(), false, library));
+    NewRows.Delivery delivery;
+    try (var _ = Background.start("findings", this::buildFindings)) {
+      delivery = fresh.deliver(NewRows.print(source, rows, suite.text(), false, library));
+    }
     LibraryTrial.Result tried = delivery.tried();
     // A committed test may be the cause. It stays, and its build confines it.
     List<RefusedCall> refused =
@@ -559,6 +565,11 @@ final class LibraryRun {
                   fresh.losses.getFirst(),
                   fresh.losses.size() > 1 ? "; --verbose shows the others" : ""));
     }
+  }
+
+  /** In C++, the program of the findings takes long to compile, so that runs beside the trial. */
+  private boolean buildFindings() {
+    return library.language == Language.CPP && context.run(findings::prepare, faults);
   }
 
   private void warn(String problem) {

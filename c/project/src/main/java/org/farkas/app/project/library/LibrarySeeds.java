@@ -54,6 +54,11 @@ record LibrarySeeds(
         _ -> false);
   }
 
+  /** The same after an earlier search. */
+  LibrarySeeds after(List<Scenario> found) {
+    return new LibrarySeeds(library, texts, covered, found, favoured);
+  }
+
   /** The same after another suite. Of some functions, those with open slots are favoured. */
   LibrarySeeds after(Measurement measured, List<Scenario> scenarios, Predicate<String> functions) {
     List<Measurement> all = Stream.concat(covered.stream(), Stream.of(measured)).toList();

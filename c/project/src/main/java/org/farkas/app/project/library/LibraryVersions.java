@@ -67,12 +67,16 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
                   texts));
         }
       } else {
-        CppLibrary old = new CppLibrary(unit + "_cpp", was, choices(_ -> true), texts, before);
+        CppLibrary old =
+            new CppLibrary(unit + "_cpp", was, Optional.empty(), choices(_ -> true), texts, before);
         List<LibraryFile> now = groups(after, language, request, old.endSlot()).get(target);
         if (now != null) {
           all.add(
               new LibraryVersions(
-                  old, new CppLibrary(old.unit, now, choices(callsOf(old)), texts, after), texts));
+                  old,
+                  new CppLibrary(
+                      old.unit, now, Optional.empty(), choices(callsOf(old)), texts, after),
+                  texts));
         }
       }
     }

@@ -11,8 +11,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.frontend.clang.MeasuredSource;
-import org.farkas.frontend.clang.instrument.HitMarks;
-import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.MarkedPreamble;
 import org.farkas.library.engine.ThunkObject;
 import org.farkas.source.language.Language;
@@ -49,12 +47,9 @@ record MarkedHeaders(CppHeaders exposed, Optional<MeasuredSource> source) {
   }
 
   /** What precedes the thunks. The flags are for files without marks. */
-  ThunkObject.Headers forThunks(int firstSlot, List<String> flags) {
+  ThunkObject.Headers forThunks(SlotRanges slots, List<String> flags) {
     return source
-        .map(
-            it ->
-                ThunkObject.Headers.marked(
-                    it, new LibraryObject.Marked(it.model(), new HitMarks(it.model()), firstSlot)))
+        .map(it -> ThunkObject.Headers.marked(it, slots.take(it)))
         .orElseGet(
             () -> new ThunkObject.Headers(exposed.preamble(it -> it), flags, Optional.empty()));
   }

@@ -64,7 +64,7 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
     this.tolerated = tolerated.stream().map(it -> it.within(context.root())).toList();
     this.unit = unit;
     this.context = context;
-    this.own = List.copyOf(own);
+    this.own = new ArrayList<>(own);
     this.files = new ArrayList<>(own);
     this.options = context.of(own.getFirst().source()).general();
     this.toolchain = own.getFirst().flags().toolchain();

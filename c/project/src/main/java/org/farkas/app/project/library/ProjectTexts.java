@@ -6,10 +6,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -19,6 +21,7 @@ import org.farkas.app.project.scope.TestFiles;
 import org.farkas.app.project.sources.PlainFolder;
 import org.farkas.base.GitIgnore;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.text.Include;
 import org.farkas.job.existing.ExistingOptions;
 import org.farkas.library.engine.LibrarySearch;
 import org.farkas.source.language.FileKind;
@@ -181,9 +184,17 @@ final class ProjectTexts {
 
   /**
    * Some C++ files of tests and examples, with real paths. Parsing takes time, so if there are
-   * many, the shortest count.
+   * many, the shortest count. Those that include none of some headers come last, because they may
+   * belong to a test framework.
    */
-  List<Path> cppCallers() {
+  List<Path> cppCallers(List<Path> headers) {
+    Set<String> names =
+        headers.stream().map(it -> String.valueOf(it.getFileName())).collect(Collectors.toSet());
+    Map<Path, Boolean> areUnrelated = new HashMap<>();
+    Function<Path, Boolean> isUnrelated =
+        file ->
+            Include.in(ProjectFiles.text(file, StandardCharsets.ISO_8859_1)).stream()
+                .noneMatch(it -> names.contains(it.name().replaceFirst(".*/", "")));
     List<Path> chosen = new ArrayList<>();
     long left = MAX_PARSED_BYTES;
     for (Path file :
@@ -192,7 +203,9 @@ final class ProjectTexts {
             .map(it -> ProjectFiles.real(root.resolve(it)))
             .filter(
                 it -> it.toFile().length() <= MAX_FILE_BYTES && it.toString().matches("[^\"\\n]*"))
-            .sorted(Comparator.comparingLong(it -> it.toFile().length()))
+            .sorted(
+                Comparator.comparing((Path it) -> areUnrelated.computeIfAbsent(it, isUnrelated))
+                    .thenComparingLong(it -> it.toFile().length()))
             .toList()) {
       if (left > 0) {
         chosen.add(file);

@@ -14,13 +14,20 @@ import org.jspecify.annotations.NullMarked;
 /** Finds the rows in the text of a test, in any layout, and changes their expected texts. */
 @NullMarked
 final class RowLines {
+  /** A macro with the loop would take a third of the time that a C++ suite needs to compile. */
   private static final String PRINT =
       """
+      int farkas_format(void *, const char *, ...) __asm__("fprintf");
+      int farkas_flush_file(void *) __asm__("fflush");
+      static __attribute__((unused)) void farkas_print_row(void *file, int number, const char *text) {
+        farkas_format(file, "\\n@row %d ", number);
+        while (*text) farkas_format(file, "%02x", *text++ & 255);
+        farkas_format(file, ".\\n");
+        farkas_flush_file(file);
+      }
       #define FARKAS_RECORD FARKAS_PRINT
-      #define FARKAS_PRINT(number, ...) do { const char *farkas_next; ROW_RUN(__VA_ARGS__); \
-      farkas_next = row_text(); fprintf(FARKAS_RESULTS, "\\n@row %d ", number); \
-      while (*farkas_next) fprintf(FARKAS_RESULTS, "%02x", *farkas_next++ & 255); \
-      fprintf(FARKAS_RESULTS, ".\\n"); fflush(FARKAS_RESULTS); } while (0)
+      #define FARKAS_PRINT(number, ...) do { ROW_RUN(__VA_ARGS__); \
+      farkas_print_row(FARKAS_RESULTS, number, row_text()); } while (0)
       """;
 
   /**
@@ -34,7 +41,7 @@ final class RowLines {
       int farkas_copy_file(int) __asm__("dup");
       void *farkas_open_file(int, const char *) __asm__("fdopen");
       static void *const farkas_results = farkas_open_file(farkas_copy_file(2), "w");
-      #define FARKAS_RESULTS static_cast<FILE *>(farkas_results)
+      #define FARKAS_RESULTS farkas_results
       #else
       #define FARKAS_RESULTS stderr
       #endif
