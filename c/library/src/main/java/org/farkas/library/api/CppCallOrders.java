@@ -2,13 +2,19 @@ package org.farkas.library.api;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.frontend.clang.api.CallForm;
+import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.library.api.ApiParameter.Role;
+import org.farkas.source.CType;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
@@ -25,19 +31,29 @@ public final class CppCallOrders {
             .collect(Collectors.groupingBy(it -> it.cpp().orElseThrow().simpleName()));
   }
 
-  /** Takes one of {@link UsageExamples#orders}. */
+  /**
+   * Takes one of {@link UsageExamples#orders}. A name may belong to several classes or instances,
+   * so each step prefers the types that the others take.
+   */
   public List<Scenario.Operation> resolve(List<Scenario.Operation> order) {
+    Map<Integer, Long> votes =
+        order.stream()
+            .flatMap(it -> fitting(it).stream().flatMap(CppCallOrders::objectTypes).distinct())
+            .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
+    Comparator<ApiOperation> byPreference =
+        Comparator.<ApiOperation>comparingLong(
+                it ->
+                    objectTypes(it).mapToLong(type -> votes.getOrDefault(type, 0L)).max().orElse(0))
+            .thenComparingInt(it -> -it.parameters().size());
     List<Scenario.Operation> steps = new ArrayList<>();
     for (Scenario.Operation each : order) {
-      byName.getOrDefault(each.name(), List.of()).stream()
-          .max(
-              Comparator.comparingInt(
-                  it -> 100 * arguments(each, it).size() - it.parameters().size()))
+      fitting(each).stream()
+          .max(byPreference)
           .ifPresent(
               it ->
                   steps.add(
                       new Scenario.Operation(
-                          each.form(),
+                          it.form(),
                           it.name(),
                           arguments(each, it),
                           Optional.empty(),
@@ -45,6 +61,35 @@ public final class CppCallOrders {
                           it.overload())));
     }
     return steps;
+  }
+
+  private static Stream<Integer> objectTypes(ApiOperation operation) {
+    return operation.parameters().stream()
+        .filter(it -> it.role() == Role.OBJECT)
+        .map(ApiParameter::type);
+  }
+
+  /** The operations of its name that take most of its literals. */
+  private List<ApiOperation> fitting(Scenario.Operation step) {
+    List<ApiOperation> all =
+        byName.getOrDefault(step.name(), List.of()).stream()
+            .filter(it -> assignsMember(it) == (step.form() == Scenario.Form.ASSIGN))
+            .toList();
+    int best = all.stream().mapToInt(it -> fit(step, it)).max().orElse(0);
+    return all.stream().filter(it -> fit(step, it) == best).toList();
+  }
+
+  private static boolean assignsMember(ApiOperation operation) {
+    return operation.cpp().orElseThrow().form() instanceof CallForm.Assignment(CallForm.Field _);
+  }
+
+  /** A list fits an array of its own length better than a vector. */
+  private static int fit(Scenario.Operation step, ApiOperation operation) {
+    Set<String> given = arguments(step, operation).keySet();
+    return operation.parameters().stream()
+        .filter(it -> given.contains(it.name()))
+        .mapToInt(it -> it.elements() > 0 ? 3 : 2)
+        .sum();
   }
 
   /** The literals that fit, by the names of the parameters. */
@@ -56,13 +101,48 @@ public final class CppCallOrders {
         .forEach(
             (position, value) -> {
               int at = Integer.parseInt(position) + shift;
-              if (at < operation.parameters().size()
-                  && operation.part(at).role()
-                      == (value instanceof ScenarioValue.Text ? Role.DATA : Role.NUMBER)
-                  && !(value instanceof ScenarioValue.Null)) {
-                fitting.put(operation.part(at).name(), value);
+              if (at < operation.parameters().size()) {
+                ApiParameter parameter = operation.part(at);
+                fitted(value, parameter).ifPresent(it -> fitting.put(parameter.name(), it));
               }
             });
     return fitting;
+  }
+
+  private static Optional<ScenarioValue> fitted(ScenarioValue value, ApiParameter parameter) {
+    Role role = parameter.role();
+    return switch (value) {
+      case ScenarioValue.Text _ when role == Role.DATA -> Optional.of(value);
+      case ScenarioValue.Scalar it
+          when role == (it.text().contains(".") ? Role.REAL : Role.NUMBER) ->
+          Optional.of(value);
+      case ScenarioValue.Members it when parameter.passes(CppInterface.Passing.ELEMENTS) ->
+          elements(List.copyOf(it.members().values()), parameter);
+      default -> Optional.empty();
+    };
+  }
+
+  /** The bytes of a list of numbers. */
+  private static Optional<ScenarioValue> elements(
+      List<ScenarioValue> list, ApiParameter parameter) {
+    if (parameter.elements() > 0 && parameter.elements() != list.size()) {
+      return Optional.empty();
+    }
+    int width = (int) parameter.pointee().sizeBytes();
+    StringBuilder digits = new StringBuilder();
+    for (ScenarioValue each : list) {
+      if (!(each instanceof ScenarioValue.Scalar(String text)) || !text.matches("-?\\d[\\d.E-]*")) {
+        return Optional.empty();
+      }
+      double number = Double.parseDouble(text);
+      long bits =
+          !(parameter.pointee() instanceof CType.Floating)
+              ? (long) number
+              : width == Float.BYTES
+                  ? Float.floatToIntBits((float) number)
+                  : Double.doubleToLongBits(number);
+      digits.append(HexFormat.of().toHexDigits(Long.reverseBytes(bits)), 0, 2 * width);
+    }
+    return Optional.of(new ScenarioValue.Bytes(digits.toString(), list.size() * width));
   }
 }

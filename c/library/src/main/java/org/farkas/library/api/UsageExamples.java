@@ -34,11 +34,14 @@ public final class UsageExamples {
   private static final int MAX_ARGUMENT_TOKENS = 200;
   private static final Pattern NUMBER =
       Pattern.compile("(0[xX]\\p{XDigit}{1,15}|0[0-7]{0,18}|[1-9]\\d{0,17})[uUlL]*");
+  private static final Pattern REAL =
+      Pattern.compile("-?(\\d+\\.\\d*|\\.\\d+)([eE]-?\\d{1,2})?[fF]?");
   private static final Pattern ESCAPE =
       Pattern.compile("(?s)\\\\(?:x(\\p{XDigit}{1,2})|([0-7]{1,3})|(.))");
 
   /**
    * Calls in the order of the text. Their arguments are the literals, by their positions from 1.
+   * The assignment of a member is a step too, if the member's name is among the functions.
    */
   public final Set<List<Scenario.Operation>> orders = new LinkedHashSet<>();
 
@@ -103,6 +106,7 @@ public final class UsageExamples {
         call(words, open.pop(), variables).ifPresent(order::add);
       } else if (word.equals("=")) {
         assignment(words, i, variables);
+        storing(words, i).ifPresent(order::add);
       } else if (isString(word)
           && !isString(words.get(i - 1))
           && !words.get(i - 1).equals("include")) {
@@ -128,10 +132,7 @@ public final class UsageExamples {
             .limit(MAX_ARGUMENT_TOKENS)
             .takeWhile(it -> !",;}".contains(it))
             .toList();
-    if (at > 2
-        && ".>".contains(words.get(at - 2))
-        && !",{".contains(words.get(at - 3))
-        && !value.stream().limit(1).allMatch("="::equals)) {
+    if (isMemberAssignment(words, at)) {
       assignedMembers.add(words.get(at - 1));
     }
     if (!value.isEmpty() && value.getFirst().equals("{")) {
@@ -142,6 +143,38 @@ public final class UsageExamples {
     } else if (at > 1 && ".>".contains(words.get(at - 2))) {
       constant(value).ifPresent(it -> note(words.get(at - 1), it));
     }
+  }
+
+  /** The step for {@code object.member = value}, with the equals sign at an index. */
+  private Optional<Scenario.Operation> storing(List<String> words, int at) {
+    if (!isMemberAssignment(words, at) || !functions.contains(words.get(at - 1))) {
+      return Optional.empty();
+    }
+    List<String> value =
+        words.subList(at + 1, words.size()).stream()
+            .limit(MAX_ARGUMENT_TOKENS)
+            .takeWhile(it -> !it.equals(";"))
+            .toList();
+    SequencedMap<String, ScenarioValue> arguments = new LinkedHashMap<>();
+    arguments.put("1", initialiser(value, 0));
+    return Optional.of(
+        new Scenario.Operation(
+            Scenario.Form.ASSIGN, words.get(at - 1), arguments, Optional.empty(), 1));
+  }
+
+  /** It is no comparison, and no designator in braces. */
+  private static boolean isMemberAssignment(List<String> words, int at) {
+    return at > 2
+        && at + 1 < words.size()
+        && ".>".contains(words.get(at - 2))
+        && !",{".contains(words.get(at - 3))
+        && !words.get(at + 1).equals("=");
+  }
+
+  private static Optional<String> real(List<String> words) {
+    return Optional.of(String.join("", words))
+        .filter(REAL.asMatchPredicate())
+        .map(it -> Double.toString(Double.parseDouble(it)));
   }
 
   /** Reads the declaration around the equals sign at an index. An array of bytes is a sample. */
@@ -185,6 +218,7 @@ public final class UsageExamples {
       return new ScenarioValue.Text(string(words), 0);
     } else if (!words.getFirst().equals("{")) {
       return constant(words)
+          .or(() -> real(words))
           .<ScenarioValue>map(ScenarioValue.Scalar::new)
           .orElse(new ScenarioValue.Callback(words.getLast()));
     }
@@ -239,6 +273,7 @@ public final class UsageExamples {
       } else if (argument.equals(List.of("NULL"))) {
         arguments.put(position, new ScenarioValue.Null());
       }
+      real(argument).ifPresent(it -> arguments.put(position, new ScenarioValue.Scalar(it)));
       constant(argument)
           .ifPresent(
               it -> {

@@ -75,7 +75,11 @@ final class EngineInput {
                         Argument.hexadecimal(LibraryCalls.asBytes(it.file())),
                         it.line()))
             .toList(),
-        request.seeds().stream().map(input::seed).filter(it -> !it.steps().isEmpty()).toList());
+        Stream.concat(
+                request.corpus().stream().map(EngineProtocol.Seed::new),
+                request.seeds().stream().map(input::seed).filter(it -> !it.steps().isEmpty()))
+            .toList(),
+        request.corpus().size());
   }
 
   static EngineProtocol.Settings settings(LibrarySearch.Request request, boolean compares) {

@@ -46,7 +46,8 @@ final class EngineProtocol {
       List<String> samples,
       List<String> files,
       List<Site> tolerated,
-      List<Seed> seeds) {}
+      List<Seed> seeds,
+      int earlierSeeds) {}
 
   /** A {@link FaultSite}, with the bytes of its path. */
   record Site(PassableFault fault, String file, int line) {

@@ -57,11 +57,6 @@ public final class Externals {
     return all;
   }
 
-  /** Whether the tests of a C++ library that needs this symbol get a varied trial. */
-  public static boolean countsProcessors(String symbol) {
-    return symbol.matches("_Z.*hardware_concurrency.*|get_nprocs(_conf)?");
-  }
-
   /** Whether a C++ library that needs this symbol may open files. */
   public static boolean opensFiles(String symbol) {
     return symbol.matches("f?open(at)?(64)?|_Z.*basic_(file|[io]?fstream).*");

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.farkas.base.SourceSpan;
@@ -14,6 +15,7 @@ import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.PoolType;
 import org.farkas.library.text.RowPrinter;
 import org.farkas.rows.RowFinder;
+import org.farkas.rows.Step;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
@@ -159,6 +161,7 @@ public final class LibrarySearch {
    * @param favoured whether scenarios that call a function get more work
    * @param mayBeInView whether views may call a function
    * @param seeds may lack arguments, and the calls that make their objects
+   * @param corpus what an earlier search with the same operations has found
    */
   public record Request(
       Limits limits,
@@ -170,6 +173,7 @@ public final class LibrarySearch {
       Predicate<String> mayBeInView,
       Material material,
       List<Scenario> seeds,
+      List<List<Step>> corpus,
       Surroundings surroundings,
       boolean compares) {
     public Request with(Limits other) {
@@ -183,21 +187,7 @@ public final class LibrarySearch {
           mayBeInView,
           material,
           seeds,
-          surroundings,
-          compares);
-    }
-
-    public Request withSeeds(List<Scenario> others) {
-      return new Request(
-          limits,
-          slots,
-          wanted,
-          mutants,
-          needsTest,
-          favoured,
-          mayBeInView,
-          material,
-          others,
+          corpus,
           surroundings,
           compares);
     }
@@ -214,6 +204,7 @@ public final class LibrarySearch {
           functions.negate(),
           material,
           seeds,
+          corpus,
           surroundings,
           compares);
     }
@@ -230,6 +221,7 @@ public final class LibrarySearch {
           mayBeInView,
           material,
           seeds,
+          corpus,
           surroundings,
           true);
     }
@@ -258,11 +250,11 @@ public final class LibrarySearch {
       List<Loss> losses,
       boolean unfinished) {}
 
-  /** Only searches, and returns the scenarios that a further search can start from. */
-  public static List<Scenario> explore(Path engine, LibraryApi api, Request request)
-      throws IOException {
+  /** Only searches, again and again until some work is done. Returns its corpus. */
+  public static List<List<Step>> explore(
+      Path engine, LibraryApi api, Request request, BooleanSupplier isDone) throws IOException {
     try (EngineProcess process = new EngineProcess(engine, EngineInput.of(api, request))) {
-      return new SearchSession(engine, process, api, request).explore();
+      return new SearchSession(engine, process, api, request).explore(isDone);
     }
   }
 

@@ -53,10 +53,16 @@ public final class PlainObjects implements AutoCloseable {
 
   /** Waits for the objects of some of the files. */
   public List<String> of(List<SuiteBuild.Part> parts) {
+    Map<SuiteBuild.Part, String> all = finished(parts);
+    return parts.stream().map(it -> Objects.requireNonNull(all.get(it))).toList();
+  }
+
+  /** Starts only some of the files from now on, and waits. Returns all objects that it has made. */
+  public Map<SuiteBuild.Part, String> finished(List<SuiteBuild.Part> parts) {
     waiting.removeIf(it -> !parts.contains(it.part));
     work();
     workers.forEach(Background::result);
-    return parts.stream().map(it -> Objects.requireNonNull(objects.get(it))).toList();
+    return Map.copyOf(objects);
   }
 
   private boolean work() {

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.DebugLog;
@@ -112,11 +113,15 @@ final class SearchSession {
     return result(answer, learnt, rows);
   }
 
-  List<Scenario> explore() {
+  List<List<Step>> explore(BooleanSupplier isDone) {
     subject.define(members.views());
-    return search(request.limits(), false)
+    EngineProcess.Answer answer;
+    do {
+      answer = search(request.limits(), false);
+    } while (!isDone.getAsBoolean());
+    return answer
         .all("entry", EngineProtocol.Entry.class)
-        .map(it -> scenario(Steps.numbered(it.steps())))
+        .map(it -> Steps.calls(Steps.numbered(it.steps())))
         .toList();
   }
 

@@ -257,8 +257,8 @@ int new_value(struct scenario *scenario, int at, struct step *step, int k, int d
       && take_word_of_document(scenario, at, argument)) {
     return at;
   }
-  if ((role == NUMBER || role == DATA || role == ANY) && one_in(role == NUMBER ? 4 : 3)
-      && repeat_value(scenario, step, k)) {
+  if ((role == NUMBER || role == REAL || role == DATA || role == ANY)
+      && one_in(role == NUMBER ? 4 : 3) && repeat_value(scenario, step, k)) {
     return at;
   }
   switch (role) {

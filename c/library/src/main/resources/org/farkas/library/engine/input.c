@@ -265,6 +265,7 @@ void read_input(void) {
   seeds.files = read_texts(json_array(request, "files"), &seeds.file_count);
   read_tolerance(json_array(request, "tolerated"));
   read_seeds(json_array(request, "seeds"));
+  seeds.earlier_count = json_number(request, "earlierSeeds");
   json_free(request);
   free(source);
 }

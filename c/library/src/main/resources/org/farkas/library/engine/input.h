@@ -9,6 +9,7 @@
 /* The search starts from what the tests and examples of the project contain. */
 struct seeds {
   int count;
+  int earlier_count; /* The first ones are the corpus of an earlier search. */
   int *starts; /* The steps of seed i lie between starts[i] and starts[i + 1]. */
   int step_count;
   struct step *steps;

@@ -103,8 +103,8 @@ static int choose_argument(const struct scenario *scenario, int favoured_id, int
       int size = step->arguments[k].sample ? WEIGHED_BYTES : step->arguments[k].size;
       int weight = role == NOTHING || role == LENGTH || role == END ? 0
                    : has_bytes(step, k) ? DATA_WEIGHT + BYTE_WEIGHT * MIN(size, WEIGHED_BYTES)
-                   : role == NUMBER     ? NUMBER_WEIGHT
-                                        : OTHER_WEIGHT;
+                   : role == NUMBER || role == REAL ? NUMBER_WEIGHT
+                                                    : OTHER_WEIGHT;
       weight *=
           (step->id == favoured_id ? 4 : 1) * (operation_of(step)->purpose == LITERAL ? 1 : 3);
       if (is_drawn(&weights, weight)) {
@@ -131,7 +131,8 @@ static void change_argument(struct scenario *scenario) {
     text other = one_in(2) ? other_data(parameter->type) : (text){0};
     (step->arguments[k].sample ? change_sample : change_data)(&step->arguments[k], parameter,
                                                               other);
-  } else if (parameter->role == NUMBER && !parameter->is_path && !one_in(6)) {
+  } else if ((parameter->role == NUMBER && !parameter->is_path && !one_in(6))
+             || (parameter->role == REAL && !one_in(3))) {
     step->arguments[k].value = changed_number(parameter, step->arguments[k].value);
   } else {
     copy_step(&changed, step);

@@ -196,7 +196,18 @@ static int has_ended(void) {
   return shared->is_unfinished;
 }
 
+/* The search goes on from the whole corpus of an earlier one. */
+static void restore_corpus(void) {
+  static struct scenario scenario;
+  for (int next; (next = NEXT(shared->next_earlier_seed)) < seeds.earlier_count;) {
+    make_seed(&scenario, next);
+    consider(&scenario);
+    now_millis(); /* This shows that the worker is not stuck. */
+  }
+}
+
 void search(void) {
+  restore_corpus();
   for (pid_t parent = getppid(); !has_ended() && getppid() == parent;) {
     long before = feedback.started_runs;
     farkas_mutating = settings.compares && one_in(2);

@@ -45,6 +45,7 @@ struct shared {
 
   /* A worker takes its next task from these counters. */
   int next_seed;
+  int next_earlier_seed;
   int next_run;
 
   int entry_count;

@@ -47,6 +47,11 @@ static double new_real(void) {
   return one_in(2) ? ANY_OF(usual) : (below(2000) - 500) / 4.0;
 }
 
+static double changed_real(double value) {
+  double near[] = {-value, value * 2, value / 2, value + (below(17) - 8) / 4.0, 0, new_real()};
+  return ANY_OF(near);
+}
+
 /* Returns a number that is mostly small, or near a power of two. */
 static long new_integer(int bits) {
   int kind = below(32);
@@ -98,10 +103,12 @@ long changed_number(const struct parameter *parameter, long value) {
       return other;
     }
   }
-  if (parameter->domain != OPEN || is_real(parameter) || one_in(2)) {
-    return one_in(4) && parameter->domain == OPEN && !is_real(parameter)
-               ? fitted(parameter, 4 << below(8))
-               : new_number(parameter);
+  if (is_real(parameter)) {
+    return (word){.real = changed_real((word){.number = value}.real)}.number;
+  }
+  if (parameter->domain != OPEN || one_in(2)) {
+    return one_in(4) && parameter->domain == OPEN ? fitted(parameter, 4 << below(8))
+                                                  : new_number(parameter);
   }
   long near[] = {value + 1,
                  value - 1,
@@ -198,6 +205,16 @@ static void put_small_number(struct argument *argument, int at) {
   splice(argument, at, size, number, size);
 }
 
+static void change_real_element(struct argument *argument, int width, int at) {
+  float narrow;
+  double wide;
+  void *element = width == sizeof narrow ? (void *)&narrow : &wide;
+  memcpy(element, argument->bytes + at * width, width);
+  wide = changed_real(width == sizeof narrow ? narrow : wide);
+  narrow = wide;
+  splice(argument, at * width, width, element, width);
+}
+
 void change_data(struct argument *argument, const struct parameter *parameter, text other) {
   const struct type *type = &library.types[parameter->type];
   int width = type->size;
@@ -205,6 +222,11 @@ void change_data(struct argument *argument, const struct parameter *parameter, t
   int at = below(count + 1);
   int few = 1 + below(1 + below(12));
   byte character;
+  if (type->is_real && argument->mode != IN_FILE && count && width <= (int)sizeof(double)
+      && one_in(2)) {
+    change_real_element(argument, width, below(count));
+    return;
+  }
   if (argument->mode != IN_FILE && one_in(parameter->constant ? 30 : count ? 6 : 1) && !one_in(8)) {
     argument->value = one_in(3) ? argument->value + below(9) - 4 : one_in(6) ? 0 : new_capacity();
     return;

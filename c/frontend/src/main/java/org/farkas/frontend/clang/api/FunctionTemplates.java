@@ -52,11 +52,10 @@ record FunctionTemplates(CallReader calls, TemplateProbes probes) {
       return List.of();
     }
     List<String> types =
-        calls.required(template).stream()
+        CppTypes.parameters(template).stream()
+            .limit(calls.required(template).size())
             // Clang spells a dependent class without its namespace.
-            .map(
-                it ->
-                    CppNames.of(it.type()).replaceAll("(?<![\\w:])time_point<", "std::chrono::$0"))
+            .map(it -> CppNames.of(it).replaceAll("(?<![\\w:])time_point<", "std::chrono::$0"))
             .map(it -> numbered(it.replaceFirst("\\.\\.\\.$", ""), parameters(template)))
             .toList();
     int deduced =

@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ParsedHeaders {
   /** Instances of templates name further instances, and each level needs another reading. */
-  private static final int MAX_PROBINGS = 3;
+  private static final int MAX_PROBINGS = 5;
 
   private static final Pattern ACCESS = Pattern.compile("(?:\\.|->)(\\w++)");
 

@@ -257,7 +257,10 @@ final class CLibrary extends OpenLibrary {
 
   @Override
   Stream<List<Scenario.Operation>> callOrders() {
-    return Stream.concat(examples.orders.stream(), new TableSeeds(api).of(examples));
+    return Stream.concat(
+        examples.orders.stream()
+            .map(order -> order.stream().filter(it -> it.form() == Scenario.Form.CALL).toList()),
+        new TableSeeds(api).of(examples));
   }
 
   @Override

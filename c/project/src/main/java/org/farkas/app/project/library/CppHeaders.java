@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.scope.ProjectUsage;
 import org.farkas.app.project.sources.BuildTarget;
-import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.api.CppInterface;
@@ -44,7 +43,7 @@ record CppHeaders(List<Path> headers, List<Path> included, List<Path> sources) {
    */
   static CppHeaders of(
       List<LibraryFile> files,
-      List<List<ModuleSource>> late,
+      List<LateBatch> late,
       List<Path> ofFixtures,
       List<String> flags,
       ProjectTexts texts,
@@ -52,7 +51,7 @@ record CppHeaders(List<Path> headers, List<Path> included, List<Path> sources) {
       throws IOException {
     Set<Path> all = new LinkedHashSet<>();
     files.forEach(it -> all.addAll(it.headers()));
-    context.map(late, new FileBatches(context)::headersOf).forEach(all::addAll);
+    late.forEach(it -> all.addAll(it.headers()));
     List<Path> included =
         all.stream()
             .filter(it -> it.startsWith(context.root()) && context.sources().measured().test(it))

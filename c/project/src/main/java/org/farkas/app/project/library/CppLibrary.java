@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.Piece;
@@ -32,6 +31,7 @@ import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.frontend.clang.api.ParsedHeaders;
+import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Suggestions;
 import org.farkas.library.api.CppCallOrders;
 import org.farkas.library.api.LibraryApi;
@@ -54,12 +54,13 @@ import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A C++ library. Its suite links the unchanged sources, and has no stubs for the system. */
 @NullMarked
 final class CppLibrary extends OpenLibrary {
   /** So many tests take as long to compile as the header of their framework. */
-  private static final long TESTS_PER_FRAMEWORK = 150;
+  private static final long TESTS_PER_FRAMEWORK = 200;
 
   /** For a framework that this run has not compiled. */
   private static final long FRAMEWORK_MILLIS = 3_500;
@@ -76,6 +77,7 @@ final class CppLibrary extends OpenLibrary {
   private final Framework framework;
   private final long openingMillis;
   private Linked linked;
+  private @Nullable LibraryVariation variation;
 
   /**
    * The files that it has so far, as one program.
@@ -126,11 +128,12 @@ final class CppLibrary extends OpenLibrary {
     this.choices = choices;
     this.late = late;
     long startMillis = context.whole().nowMillis();
+    List<LateBatch> coming = context.map(lateBatches(), it -> LateBatch.of(it, context));
     List<Path> ofFixtures = choices.fixtures.stream().map(LibraryOptions.Fixture::file).toList();
     CppHeaders chosen =
         choices.headers.isPresent()
             ? choices.headers.get()
-            : CppHeaders.of(own, lateBatches(), ofFixtures, flagsOfCalls(), texts, context);
+            : CppHeaders.of(own, coming, ofFixtures, flagsOfCalls(), texts, context);
     CppHeaders.Read read;
     // Most often all headers compile, so their decisions are read beside their calls.
     try (Background<MarkedHeaders> ahead =
@@ -152,7 +155,7 @@ final class CppLibrary extends OpenLibrary {
     try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
         Background<Framework> found =
             Background.start("framework", () -> framework(choices.storedFramework));
-        PlainObjects plain = compilePlain(plainSources(), beside)) {
+        PlainObjects plain = compilePlain(plainSources(coming), beside)) {
       this.thunks =
           ThunkObject.compile(
               declared.without(restricted(declared, choices.wanted)),
@@ -173,10 +176,9 @@ final class CppLibrary extends OpenLibrary {
       this.meterFlags = markedHeaders.flagsForMeter(thunks, flagsOfCalls(), context.newFolder());
       this.framework = found.result();
       this.openingMillis = context.whole().nowMillis() - startMillis;
-      List<SuiteBuild.Part> started = sources();
       late.ifPresent(it -> add(it.take()));
       this.linked = link();
-      keep(started, plain);
+      keep(plain);
     }
   }
 
@@ -195,9 +197,8 @@ final class CppLibrary extends OpenLibrary {
     return !joining.isEmpty();
   }
 
-  private void keep(List<SuiteBuild.Part> parts, PlainObjects plain) {
-    List<String> objects = plain.of(parts);
-    IntStream.range(0, parts.size()).forEach(i -> plainObjects.put(parts.get(i), objects.get(i)));
+  private void keep(PlainObjects plain) {
+    plainObjects.putAll(plain.finished(sources()));
   }
 
   /** Whether it has all its files, and their objects for the trial. */
@@ -214,7 +215,7 @@ final class CppLibrary extends OpenLibrary {
         plainSources().stream().filter(it -> !plainObjects.containsKey(it.part())).toList();
     try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
         PlainObjects plain = compilePlain(missing, beside)) {
-      keep(missing.stream().map(PlainObjects.Source::part).toList(), plain);
+      keep(plain);
     }
   }
 
@@ -429,20 +430,29 @@ final class CppLibrary extends OpenLibrary {
         symbols, toolchain, true, linkFlags(installed), context.newFolder());
   }
 
+  @Override
+  LibraryVariation variation(List<String> objects) {
+    if (variation == null) {
+      variation = super.variation(objects);
+    }
+    return variation;
+  }
+
   /**
-   * The suite and the findings compile the headers, but use only some templates. A test takes at
-   * least a thunk's time. A second trial compiles the framework and the tests again. A varied trial
-   * doubles the builds.
+   * The suite compiles the framework and the headers, but uses only some templates. A varied trial
+   * builds the tests a second time.
    */
   @Override
   Optional<TrialCosts> trialCosts() {
-    int builds = linked.externals.stream().anyMatch(Externals::countsProcessors) ? 2 : 1;
+    if (!context.hasDeadline() || !isComplete()) {
+      return Optional.empty();
+    }
+    int builds = variation(unchangedObjects()).needsBuild() ? 2 : 1;
     long perThunk = headerMillis() / Math.max(1, api().operations().size());
     return Optional.of(
-            new TrialCosts(
-                builds * (2 * framework.millis + headerMillis() * 5 / 4),
-                Math.max(perThunk, 2 * framework.millis / TESTS_PER_FRAMEWORK)))
-        .filter(_ -> context.hasDeadline());
+        new TrialCosts(
+            2 * framework.millis + builds * headerMillis() * 3 / 4,
+            builds * Math.max(perThunk / 2, framework.millis / TESTS_PER_FRAMEWORK)));
   }
 
   /** How long another suite of this library would take, without its search. */
@@ -509,19 +519,31 @@ final class CppLibrary extends OpenLibrary {
     return plainSources().stream().map(PlainObjects.Source::part).toList();
   }
 
+  /** Those of late batches come first, because they are slow. */
+  private List<PlainObjects.Source> plainSources(List<LateBatch> coming) {
+    List<PlainObjects.Source> sources = new ArrayList<>();
+    for (LateBatch each : coming) {
+      List<String> identity = identity(each.flags(), each.headers());
+      each.sources().stream()
+          .map(it -> new SuiteBuild.Part(pathOf(it), suiteFlags(each.flags())))
+          .forEach(it -> sources.add(new PlainObjects.Source(it, identity)));
+    }
+    sources.addAll(plainSources());
+    return sources;
+  }
+
   /** A new header may hide one that a stored object has read, so their paths are compared. */
+  private List<String> identity(ClangFlags flags, Set<Path> headers) {
+    return List.of(context.tests().toString(), flags.toolchain().identity(), headers.toString());
+  }
+
   private List<PlainObjects.Source> plainSources() {
     List<PlainObjects.Source> sources = new ArrayList<>();
     for (LibraryFile each : files) {
       List<String> flags = new ArrayList<>(suiteFlags(each));
       flags.addAll(each.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
       List<String> identity =
-          each.measured().isEmpty()
-              ? List.of()
-              : List.of(
-                  context.tests().toString(),
-                  each.flags().toolchain().identity(),
-                  each.headers().toString());
+          each.measured().isEmpty() ? List.of() : identity(each.flags(), each.headers());
       each.sources()
           .forEach(
               it ->

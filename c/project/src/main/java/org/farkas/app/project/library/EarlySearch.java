@@ -9,19 +9,19 @@ import java.util.stream.Stream;
 import org.farkas.base.Background;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.engine.LibrarySearch;
-import org.farkas.testcase.scenario.Scenario;
+import org.farkas.rows.Step;
 import org.jspecify.annotations.NullMarked;
 
 /** The search of a C++ library on the processors that its last batches leave idle. */
 @NullMarked
 final class EarlySearch {
   /** After each such time, it looks whether the files have joined. */
-  private static final long SLICE_MILLIS = 3_000;
+  private static final long SLICE_MILLIS = 1_500;
 
   private EarlySearch() {}
 
-  /** Searches until all files have joined the library. Returns seeds for the main search. */
-  static List<Scenario> untilComplete(CppLibrary library, LibrarySeeds seeds) throws IOException {
+  /** Searches until all files have joined the library. Returns the corpus so far. */
+  static List<List<Step>> untilComplete(CppLibrary library, LibrarySeeds seeds) throws IOException {
     if (library.isComplete()) {
       return List.of();
     }
@@ -32,15 +32,9 @@ final class EarlySearch {
     LibraryApi api = library.api();
     Path engine = library.engine();
     AtomicBoolean isComplete = new AtomicBoolean();
-    LibraryContext.Task<LibrarySearch.Request, List<Scenario>> search =
-        request -> {
-          List<Scenario> found = LibrarySearch.explore(engine, api, request);
-          while (!isComplete.get()) {
-            found = LibrarySearch.explore(engine, api, request.withSeeds(found));
-          }
-          return found;
-        };
-    try (Background<List<Scenario>> early =
+    LibraryContext.Task<LibrarySearch.Request, List<List<Step>>> search =
+        it -> LibrarySearch.explore(engine, api, it, isComplete::get);
+    try (Background<List<List<Step>>> early =
         Background.start("early search", () -> context.run(search, first))) {
       try {
         library.complete();

@@ -126,15 +126,6 @@ record FileBatches(LibraryContext context) {
     return (early.isEmpty() ? errorsOf(batch, PARSING) : early).stream().findFirst();
   }
 
-  /** The project's headers that a batch includes, without the time for its reading. */
-  Set<Path> headersOf(List<ModuleSource> batch) throws IOException {
-    return LibraryFile.headersIn(
-        LibraryObject.preprocessed(
-            file(batch),
-            LibraryFile.flags(batch.getFirst(), context).original(),
-            context.newFolder()));
-  }
-
   private List<CompilerError> errorsOf(List<ModuleSource> batch, String step) throws IOException {
     return LibraryObject.errorsOf(
         file(batch),

@@ -148,11 +148,7 @@ final class InternalSuites {
 
   /** The batch with the most open targets in internal code, if these are worth their time. */
   Optional<LibraryFile> next() {
-    boolean hasTime =
-        context.hasDeadline()
-            ? availableMillis() >= library.buildMillis() + LEAST_MILLIS
-            : newSuites < MAX_NEW_SUITES;
-    if (!addsSuites || context.whole().cancelled() || !hasTime) {
+    if (!addsSuites || context.whole().cancelled() || !hasTime()) {
       return Optional.empty();
     }
     return library.own.stream()
@@ -168,6 +164,12 @@ final class InternalSuites {
         .filter(it -> it.getValue() >= LEAST_TARGETS)
         .max(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey);
+  }
+
+  private boolean hasTime() {
+    return context.hasDeadline()
+        ? availableMillis() >= library.buildMillis() + LEAST_MILLIS
+        : newSuites < MAX_NEW_SUITES;
   }
 
   /** It leaves the direct tests their share of a total budget. */

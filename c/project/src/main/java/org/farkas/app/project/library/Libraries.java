@@ -31,8 +31,8 @@ import org.farkas.model.Mutant;
 import org.farkas.report.LibraryFunnel;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
+import org.farkas.rows.Step;
 import org.farkas.source.language.Language;
-import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -432,7 +432,7 @@ public final class Libraries {
                       group);
               if (stored.isPresent() || isWorthSearching(library)) {
                 LibrarySeeds seeds = new LibrarySeeds(library, texts);
-                List<Scenario> early =
+                List<List<Step>> early =
                     library instanceof CppLibrary cpp
                         ? context.run(it -> EarlySearch.untilComplete(it, seeds), cpp)
                         : List.of();
@@ -478,6 +478,7 @@ public final class Libraries {
 
   /** In C++, the builds before a search and its trial would overrun a total budget. */
   static long searchMillis(OpenLibrary library, long millis, Budget share) {
+    library.trialCosts().ifPresent(it -> DebugLog.log("the trial is expected to take %s", it));
     return library
         .trialCosts()
         .map(it -> Math.max(millis / 8, share.remainingMillis() - it.fixedMillis()))

@@ -121,7 +121,7 @@ final class LibraryRun {
     this.team = Ownership.of(suite.text(), before);
     this.findings = new LibraryFaults(library);
     this.trial = new LibraryTrial(library, suite);
-    this.variation = new LibraryVariation(library, trial.plainObjects);
+    this.variation = library.variation(trial.plainObjects);
   }
 
   /** The calls of all its rows. */

@@ -19,6 +19,7 @@ import org.farkas.library.engine.LibrarySearch;
 import org.farkas.library.text.LibraryCalls;
 import org.farkas.model.Decision;
 import org.farkas.model.SwitchInfo;
+import org.farkas.rows.Step;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,6 +28,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param covered what other suites cover, so that it needs no test
  * @param rows those of other suites
+ * @param corpus what an earlier search of this library has found
  * @param favoured whether calls of a function get more of the search
  */
 @NullMarked
@@ -35,6 +37,7 @@ record LibrarySeeds(
     ProjectTexts texts,
     List<Measurement> covered,
     List<Scenario> rows,
+    List<List<Step>> corpus,
     Predicate<String> favoured) {
   private static final int MAX_WORD = 24;
   private static final int MAX_SAMPLES = 5_000;
@@ -51,18 +54,20 @@ record LibrarySeeds(
         texts,
         library.context.of(library.own.getFirst().source()).existing().stream().toList(),
         List.of(),
+        List.of(),
         _ -> false);
   }
 
-  /** The same after an earlier search. */
-  LibrarySeeds after(List<Scenario> found) {
-    return new LibrarySeeds(library, texts, covered, found, favoured);
+  /** The same after an earlier search of this library. */
+  LibrarySeeds after(List<List<Step>> found) {
+    return new LibrarySeeds(library, texts, covered, rows, found, favoured);
   }
 
   /** The same after another suite. Of some functions, those with open slots are favoured. */
   LibrarySeeds after(Measurement measured, List<Scenario> scenarios, Predicate<String> functions) {
     List<Measurement> all = Stream.concat(covered.stream(), Stream.of(measured)).toList();
-    BitSet open = new LibrarySeeds(library, texts, all, scenarios, functions).slotsOf(functions);
+    BitSet open =
+        new LibrarySeeds(library, texts, all, scenarios, corpus, functions).slotsOf(functions);
     Set<String> names = new HashSet<>();
     library
         .marks()
@@ -71,7 +76,7 @@ record LibrarySeeds(
                 file.model().functions().stream()
                     .filter(it -> slotsOf(file, it.name()::equals).intersects(file.own(open)))
                     .forEach(it -> names.add(it.qualifiedName())));
-    return new LibrarySeeds(library, texts, all, scenarios, names::contains);
+    return new LibrarySeeds(library, texts, all, scenarios, corpus, names::contains);
   }
 
   /** Takes the names of functions in the model, and counts from the file's first slot. */
@@ -173,6 +178,7 @@ record LibrarySeeds(
                 library.callOrders().map(it -> LibraryCalls.scenario(it, new LinkedHashMap<>())))
             .flatMap(it -> it)
             .toList(),
+        corpus,
         surroundings(),
         false);
   }

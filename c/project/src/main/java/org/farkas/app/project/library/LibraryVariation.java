@@ -31,6 +31,24 @@ final class LibraryVariation {
     this.plainObjects = plainObjects;
   }
 
+  private VariedTrial trial() {
+    if (trial == null) {
+      trial =
+          new VariedTrial(
+              library.plainCompiler(),
+              library.printPlain(RowSheet.EMPTY),
+              plainObjects,
+              library.context.options().cores());
+      trial.noteCalls(library.callsOfHeaders());
+    }
+    return trial;
+  }
+
+  /** Whether new tests need a further build, because something can vary. */
+  boolean needsBuild() {
+    return !trial().isNeedless();
+  }
+
   /** A row whose text varies is not compared. The user is told of those whose paths vary. */
   RowSheet stable(RowSheet sheet) {
     List<RowSheet.Entry> tests = sheet.entries().toList();
@@ -47,18 +65,9 @@ final class LibraryVariation {
                         .toList()));
     Optional<List<StableTests.Verdict<RowSheet.Entry>>> verdicts;
     try (var _ = Activity.DELIVERY.start()) {
-      if (trial == null) {
-        trial =
-            new VariedTrial(
-                library.plainCompiler(),
-                printer.apply(tests.subList(0, 1)),
-                plainObjects,
-                library.context.options().cores());
-        trial.noteCalls(library.callsOfHeaders());
-      }
       verdicts =
           new StableTests<RowSheet.Entry>(
-                  trial,
+                  trial(),
                   printer,
                   (row, hides) -> row.expecting(row.expected().filter(hides.negate())))
               .of(tests);

@@ -21,6 +21,7 @@ import org.farkas.emit.syntax.CharacterText;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.UsageExamples;
@@ -207,6 +208,11 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   /** The objects of its files for the plain build of a suite, in their order. */
   abstract List<String> plainObjects(Draft suite);
 
+  /** The varied trial of its new tests. */
+  LibraryVariation variation(List<String> plainObjects) {
+    return new LibraryVariation(this, plainObjects);
+  }
+
   /** How long the trial of a new suite and of its findings will take. */
   record TrialCosts(long fixedMillis, long millisPerTest) {}
 
@@ -278,9 +284,13 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   }
 
   final List<String> suiteFlags(LibraryFile file) {
+    return suiteFlags(file.flags());
+  }
+
+  final List<String> suiteFlags(ClangFlags flags) {
     return Stream.concat(
             FlagPaths.rebased(
-                FlagPaths.within(file.flags().forSuites(), context.root()),
+                FlagPaths.within(flags.forSuites(), context.root()),
                 context.root(),
                 context.tests())
                 .stream(),
