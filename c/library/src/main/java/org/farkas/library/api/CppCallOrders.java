@@ -1,7 +1,9 @@
 package org.farkas.library.api;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +24,14 @@ import org.jspecify.annotations.NullMarked;
 /** Guesses which functions of a C++ library the calls in a text mean, from names and literals. */
 @NullMarked
 public final class CppCallOrders {
+  /** The search chooses the other objects of an order that fills one, and it may choose badly. */
+  private static final int TRIES = 4;
+
+  private final LibraryApi api;
   private final Map<String, List<ApiOperation>> byName;
 
   public CppCallOrders(LibraryApi api) {
+    this.api = api;
     this.byName =
         api.operations().stream()
             .filter(it -> it.purpose() == ApiOperation.Purpose.CALL)
@@ -35,7 +42,7 @@ public final class CppCallOrders {
    * Takes one of {@link UsageExamples#orders}. A name may belong to several classes or instances,
    * so each step prefers the types that the others take.
    */
-  public List<Scenario.Operation> resolve(List<Scenario.Operation> order) {
+  public Stream<List<Scenario.Operation>> resolve(List<Scenario.Operation> order) {
     Map<Integer, Long> votes =
         order.stream()
             .flatMap(it -> fitting(it).stream().flatMap(CppCallOrders::objectTypes).distinct())
@@ -46,21 +53,50 @@ public final class CppCallOrders {
                     objectTypes(it).mapToLong(type -> votes.getOrDefault(type, 0L)).max().orElse(0))
             .thenComparingInt(it -> -it.parameters().size());
     List<Scenario.Operation> steps = new ArrayList<>();
+    Set<Integer> filled = new HashSet<>();
     for (Scenario.Operation each : order) {
-      fitting(each).stream()
-          .max(byPreference)
-          .ifPresent(
-              it ->
-                  steps.add(
-                      new Scenario.Operation(
-                          it.form(),
-                          it.name(),
-                          arguments(each, it),
-                          Optional.empty(),
-                          1,
-                          it.overload())));
+      Optional<ApiOperation> chosen = fitting(each).stream().max(byPreference);
+      if (chosen.isEmpty()) {
+        continue;
+      }
+      ApiOperation operation = chosen.get();
+      if (assignsMember(operation) && !filled.contains(operation.part(0).type())) {
+        int type = operation.part(0).type();
+        constructorOf(type)
+            .ifPresent(
+                it -> {
+                  filled.add(type);
+                  steps.add(step(it, new LinkedHashMap<>(), Optional.of(variableOf(type))));
+                });
+      }
+      SequencedMap<String, ScenarioValue> arguments = arguments(each, operation);
+      operation.parameters().stream()
+          .filter(it -> it.role() == Role.OBJECT && filled.contains(it.type()))
+          .forEach(
+              it -> arguments.put(it.name(), new ScenarioValue.Made(variableOf(it.type()), false)));
+      steps.add(step(operation, arguments, Optional.empty()));
     }
-    return steps;
+    return Collections.nCopies(filled.isEmpty() ? 1 : TRIES, steps).stream();
+  }
+
+  private static Scenario.Operation step(
+      ApiOperation operation,
+      SequencedMap<String, ScenarioValue> arguments,
+      Optional<String> result) {
+    return new Scenario.Operation(
+        operation.form(), operation.name(), arguments, result, 1, operation.overload());
+  }
+
+  /** All members that an order assigns belong to one object of their class. */
+  private static String variableOf(int type) {
+    return "object" + type;
+  }
+
+  private Optional<ApiOperation> constructorOf(int type) {
+    return api.operations().stream()
+        .filter(it -> it.result().passes(CppInterface.Passing.CONSTRUCTION))
+        .filter(it -> it.result().type() == type && objectTypes(it).noneMatch(each -> each == type))
+        .min(Comparator.comparingInt(it -> it.parameters().size()));
   }
 
   private static Stream<Integer> objectTypes(ApiOperation operation) {

@@ -497,7 +497,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   Stream<List<Scenario.Operation>> callOrders() {
-    return examples.orders.stream().map(new CppCallOrders(api())::resolve);
+    return examples.orders.stream().flatMap(new CppCallOrders(api())::resolve);
   }
 
   @Override

@@ -104,7 +104,9 @@ final class NewRows {
   Delivery deliver(RowSheet first) {
     RowSheet sheet = first;
     for (int round = 1; ; round++) {
-      RowRecording recording = RowRecording.of(trial, merged(sheet), names(sheet));
+      // A row that has varied in an earlier round would print no result.
+      RowSheet open = sheet.map(it -> Optional.of(it.expecting(Optional.of(RowSheet.UNKNOWN))));
+      RowRecording recording = RowRecording.of(trial, merged(open), names(sheet));
       boolean isLast =
           round == MAX_ROUNDS
               || !recording.trial().refused().isEmpty()
