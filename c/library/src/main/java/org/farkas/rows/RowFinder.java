@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class RowFinder {
   }
 
   /** The found lists come with the cheapest first. */
-  public Result find(List<Found> found, long millis, long mutantMillis) {
+  public Result find(List<Found> found, long millis, long mutantMillis, EarlyTrial trial) {
     long start = subject.nowMillis();
     Outputs outputs =
         Outputs.of(
@@ -90,17 +91,45 @@ public final class RowFinder {
     graft(millis / 8);
     log("variations", start);
     addFound(found, Math.max(4 * LEAST_MILLIS, millis));
+    trial.start(firstOfEachOperation());
     int unpolished = shrink(Math.max(start + millis * 4 / 5, subject.nowMillis() + millis / 4));
     log("shrinking", start);
     graft(millis / 12);
     vary(variations, start + millis * 9 / 10);
     shrink(Math.max(start + millis, subject.nowMillis() + millis / 10));
 
+    if (pool.forbid(trial.faultyOperations())) {
+      replaceForbidden(found, Math.max(LEAST_MILLIS, millis / 3));
+    }
     List<Row> rows = subject.hasMutants() ? withKills(mutantMillis) : pool.rows();
     log("mutants", start);
-    Result result = choose(rows, new LateEffects(subject, costs, templates), unpolished, millis);
+    Result result =
+        choose(
+            rows.stream().filter(it -> pool.allows(it.steps())).toList(),
+            new LateEffects(subject, costs, templates),
+            unpolished,
+            millis);
     log("the choice", start);
     return result;
+  }
+
+  /** The cheapest rows that together have all operations of the pool. */
+  private List<Row> firstOfEachOperation() {
+    Set<Integer> seen = new HashSet<>();
+    return costs.sorted(pool.rows()).stream()
+        .filter(it -> seen.addAll(operationsOf(it.steps())))
+        .toList();
+  }
+
+  /** Looks for other rows with the goals of those that the pool has dropped. */
+  private void replaceForbidden(List<Found> found, long millis) {
+    List<Found> allowed = found.stream().filter(it -> pool.allows(it.steps())).toList();
+    List<List<Step>> lists = allowed.stream().map(Found::steps).toList();
+    Templates templates = new Templates(subject.signatures(), lists);
+    offerStarts(templates, lists, millis);
+    addFound(allowed, millis);
+    vary(new Variations(costs, templates, random), subject.nowMillis() + millis);
+    shrink(subject.nowMillis() + millis);
   }
 
   private void log(String phase, long start) {
@@ -368,7 +397,7 @@ public final class RowFinder {
     }
     List<Row> late = effects.of(chosen, Math.max(LEAST_MILLIS / 3, millis / 8));
     DebugLog.log("%d rows show a late effect", late.size());
-    chosen.addAll(late);
+    late.stream().filter(it -> pool.allows(it.steps())).forEach(chosen::add);
     Iterator<Boolean> varies = subject.varies(chosen.stream().map(Row::steps).toList()).iterator();
     chosen.removeIf(_ -> varies.next());
     Set<Row> stable = identitySet(chosen);

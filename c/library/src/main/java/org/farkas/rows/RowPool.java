@@ -40,6 +40,8 @@ final class RowPool {
   /** By the hash of its operations, its path and its text, the cheapest list of steps. */
   private final Map<Long, Variant> variants = new LinkedHashMap<>();
 
+  private final Set<Integer> forbidden = new HashSet<>();
+
   private UnaryOperator<List<Step>> normalisation = it -> it;
 
   private record Variant(List<Step> steps, int cost) {}
@@ -56,12 +58,31 @@ final class RowPool {
     normalisation = change;
   }
 
+  /** Drops the rows with some operations, now and later. Returns whether there are any. */
+  boolean forbid(Set<Integer> operations) {
+    if (!forbidden.addAll(operations)) {
+      return false;
+    }
+    List<Row> rows = rows();
+    pinned.removeIf(it -> !allows(it.steps()));
+    variants.values().removeIf(it -> !allows(it.steps()));
+    cheapest.clear();
+    tried.clear();
+    Arrays.fill(leastCosts, Integer.MAX_VALUE);
+    rows.forEach(this::add);
+    return true;
+  }
+
+  boolean allows(List<Step> steps) {
+    return steps.stream().noneMatch(it -> forbidden.contains(it.operation()));
+  }
+
   /** Runs the lists that are new, and keeps the best. Returns how many wanted goals have gained. */
   int offer(List<List<Step>> candidates, long millis) {
     List<List<Step>> fresh =
         candidates.stream()
             .map(normalisation)
-            .filter(it -> !Steps.calls(it).isEmpty() && tried.add(hashOf(it)))
+            .filter(it -> !Steps.calls(it).isEmpty() && allows(it) && tried.add(hashOf(it)))
             .toList();
     List<Optional<Probe>> probes = subject.probe(fresh, millis);
     int[] hoped = leastCosts.clone();
@@ -123,7 +144,8 @@ final class RowPool {
   int add(Row row) {
     int cost = costs.of(row);
     int gained = 0;
-    for (int n = 0; n < row.probe().goals().size() && !row.shows().isEmpty(); n++) {
+    boolean counts = !row.shows().isEmpty() && allows(row.steps());
+    for (int n = 0; n < row.probe().goals().size() && counts; n++) {
       int goal = row.probe().goals().get(n);
       if (cost < leastCosts[goal]) {
         gained += subject.isWanted(goal) && cost < leastCosts[goal] / 5 * 4 ? 1 : 0;

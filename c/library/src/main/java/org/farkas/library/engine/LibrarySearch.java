@@ -14,6 +14,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.PoolType;
 import org.farkas.library.text.RowPrinter;
+import org.farkas.rows.EarlyTrial;
 import org.farkas.rows.RowFinder;
 import org.farkas.rows.Step;
 import org.farkas.testcase.scenario.Scenario;
@@ -260,8 +261,15 @@ public final class LibrarySearch {
 
   /** Runs a program of {@link LibraryProgram#engine}. */
   public static Result run(Path engine, LibraryApi api, Request request) throws IOException {
+    return run(engine, api, request, _ -> EarlyTrial.NONE);
+  }
+
+  /** The same with a trial of the first rows. */
+  public static Result run(
+      Path engine, LibraryApi api, Request request, Function<RowPrinter.Source, EarlyTrial> trials)
+      throws IOException {
     try (EngineProcess process = new EngineProcess(engine, EngineInput.of(api, request))) {
-      return new SearchSession(engine, process, api, request).run();
+      return new SearchSession(engine, process, api, request).run(trials);
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.DebugLog;
@@ -23,6 +24,7 @@ import org.farkas.library.text.RowPrinter;
 import org.farkas.library.views.Getters;
 import org.farkas.library.views.MemberViews;
 import org.farkas.library.views.ViewLearner;
+import org.farkas.rows.EarlyTrial;
 import org.farkas.rows.Place;
 import org.farkas.rows.Row;
 import org.farkas.rows.RowCosts;
@@ -66,7 +68,7 @@ final class SearchSession {
     this.vocabulary = new Vocabulary(material.samples(), material.words(), material.numbers());
   }
 
-  LibrarySearch.Result run() throws IOException {
+  LibrarySearch.Result run(Function<RowPrinter.Source, EarlyTrial> trials) throws IOException {
     LibrarySearch.Limits limits = request.limits();
     long begin = subject.nowMillis();
     subject.define(members.views());
@@ -102,15 +104,24 @@ final class SearchSession {
             new Getters.Learnt(pure, learnt.destructors(), request.mayBeInView()),
             Math.max(LEAST_VIEW_MILLIS, millis / 3));
     DebugLog.log("the views are learnt after %d ms", subject.nowMillis() - start);
-    RowFinder.Result rows =
-        request.compares()
-            ? new RowFinder.Result(differences(), List.of(), List.of(), 0)
-            : new RowFinder(subject, vocabulary, limits.seed())
-                .find(
-                    found,
-                    Math.max(LEAST_ROW_MILLIS, start + millis - subject.nowMillis()),
-                    (long) (share * limits.strengthenMillis()));
-    return result(answer, learnt, rows);
+    if (request.compares()) {
+      return result(answer, learnt, new RowFinder.Result(differences(), List.of(), List.of(), 0));
+    }
+    try (EarlyTrial trial = trials.apply(source())) {
+      RowFinder.Result rows =
+          new RowFinder(subject, vocabulary, limits.seed())
+              .find(
+                  found,
+                  Math.max(LEAST_ROW_MILLIS, start + millis - subject.nowMillis()),
+                  (long) (share * limits.strengthenMillis()),
+                  trial);
+      return result(answer, learnt, rows);
+    }
+  }
+
+  private RowPrinter.Source source() {
+    return new RowPrinter.Source(
+        api, members.views(), subject.signatures(), request.surroundings().samplePaths());
   }
 
   List<List<Step>> explore(BooleanSupplier isDone) {
@@ -209,8 +220,7 @@ final class SearchSession {
     subject.mutants.killed().forEach(killed::set);
     subject.mutants.survivors().forEach(survivors::set);
     return new LibrarySearch.Result(
-        new RowPrinter.Source(
-            api, members.views(), subject.signatures(), request.surroundings().samplePaths()),
+        source(),
         rows,
         request.compares() ? List.of() : faults(answer),
         IntStream.range(0, api.types().size())

@@ -208,6 +208,11 @@ public record LinkedCppSuite(
                 "\n  std::printf(\"1..%d\\n\", count);\n  return failed == 0 ? 0 : 1;\n}\n"));
   }
 
+  /** The function that {@link #findings} has for a body. */
+  public static String nameOfFinding(String id) {
+    return "finding_" + id;
+  }
+
   /**
    * A program that runs each body in a process, and expects nothing.
    *
@@ -234,12 +239,14 @@ public record LinkedCppSuite(
                 .formatted(Confinement.command(false), command.replace("*/", "*''/"), unit));
     out.append(includes).append(PROCESSES).append('\n').append(stubs()).append(support);
     runs.forEach(
-        it -> out.append("static void finding_%s() {\n%s}\n\n".formatted(it.id, it.statements)));
+        it ->
+            out.append(
+                "static void %s() {\n%s}\n\n".formatted(nameOfFinding(it.id), it.statements)));
     out.append(CppSuite.resource("findings.cpp")).append("\nint main() {\n");
     for (int i = 0; i < runs.size(); i++) {
       out.append(
-          "  farkas_show_finding(%d, \"finding_%2$s\", finding_%2$s);\n"
-              .formatted(i + 1, runs.get(i).id));
+          "  farkas_show_finding(%d, \"%2$s\", %2$s);\n"
+              .formatted(i + 1, nameOfFinding(runs.get(i).id)));
     }
     return out + "}\n";
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.text.CLexer;
 import org.farkas.emit.syntax.CharacterText;
@@ -126,6 +127,19 @@ public record RowSheet(List<Piece> pieces, List<Table> tables) {
   /** The same with other tables. Empty ones are left out. */
   public RowSheet with(List<Table> others) {
     return new RowSheet(pieces, others.stream().filter(it -> !it.entries.isEmpty()).toList());
+  }
+
+  /** The same with a test for each row, whose name is its number from 1. */
+  public RowSheet numbered() {
+    return numbered(entries().toList());
+  }
+
+  /** The same with only some rows. */
+  public RowSheet numbered(List<Entry> some) {
+    return with(
+        IntStream.range(0, some.size())
+            .mapToObj(i -> new Table(Integer.toString(i + 1), List.of(some.get(i))))
+            .toList());
   }
 
   /** The same with each row changed, or left out. The function gets the rows in their order. */

@@ -28,6 +28,8 @@ enum variation {
   FIRST,
   SECOND,
   ZEROS, /* It has the zeroed objects of a printed test. */
+  GCC_FILL, /* These two have the real numbers with which a suite fills its variables. */
+  CLANG_FILL,
   VARIATIONS,
 };
 

@@ -49,6 +49,8 @@ static const struct layout layouts[VARIATIONS] = {
     [FIRST] = {.paint = USUAL_PAINT},
     [SECOND] = {.paint = 0x5b, .descends = 1, .spacing = 16},
     [ZEROS] = {.paint = 0, .spacing = 48},
+    [GCC_FILL] = {.paint = 0xfe},
+    [CLANG_FILL] = {.paint = 0xff},
 };
 
 struct effect effects[MAX_STEPS];

@@ -100,14 +100,18 @@ int is_stable(struct scenario *scenario) {
   return 0;
 }
 
-/* A table that hashes pointers may look stable in three layouts, but not in many. */
+/*
+ * A table that hashes pointers may look stable in three layouts, but not in many. Nor does any of
+ * the three give an uninitialised real number a large negative value, or NaN.
+ */
 int ignores_addresses(struct scenario *scenario) {
   int same = execute(scenario, FIRST);
   uint64_t path = run.path;
   expect_last_run();
   for (int i = 1; i <= TRIED_ADDRESSES && same; i++) {
     heap.address_shift = mix(i) % (3 * ITEMS);
-    same = execute(scenario, FIRST) && run.path == path && !missed_observation();
+    enum variation variation = i == 1 ? GCC_FILL : i == 2 ? CLANG_FILL : FIRST;
+    same = execute(scenario, variation) && run.path == path && !missed_observation();
   }
   heap.address_shift = 0;
   return same;

@@ -130,6 +130,12 @@ public record SuiteCompiler(
     }
   }
 
+  /** The messages of the compiler if it refuses some tests; it makes no object. */
+  public String errorsIn(String text) throws IOException {
+    ToolRun run = compile(text, List.of("-w", "-fsyntax-only")).run();
+    return run.succeeded() ? "" : run.output();
+  }
+
   /** Compiles the other parts of the build. */
   List<Compiled> others() throws IOException {
     List<Compiled> all = new ArrayList<>();

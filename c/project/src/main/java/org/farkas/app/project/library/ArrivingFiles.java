@@ -1,7 +1,9 @@
 package org.farkas.app.project.library;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,10 +17,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.farkas.app.ScratchFolder;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.base.Deadline;
+import org.farkas.library.engine.PlainObjects;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -45,6 +49,8 @@ final class ArrivingFiles implements AutoCloseable {
 
   /** Those that no caller has taken yet. */
   private final List<Batch> coming = new ArrayList<>();
+
+  private final Deque<Runnable> cleanUps = new ArrayDeque<>();
 
   private volatile boolean isClosed;
 
@@ -187,11 +193,23 @@ final class ArrivingFiles implements AutoCloseable {
     return take();
   }
 
+  /** Keeps the work on late files open until these are closed. */
+  PlainObjects closing(PlainObjects objects) {
+    cleanUps.push(objects::close);
+    return objects;
+  }
+
+  ScratchFolder closing(ScratchFolder folder) {
+    cleanUps.push(folder::close);
+    return folder;
+  }
+
   /** Waits for the running compilers, so that they do not outlive their folders. */
   @Override
   public void close() {
     isClosed = true;
     await(coming.stream().map(Batch::files).toList(), () -> false);
     workers.close();
+    cleanUps.forEach(Runnable::run);
   }
 }

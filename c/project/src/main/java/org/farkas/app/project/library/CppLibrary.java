@@ -70,6 +70,10 @@ final class CppLibrary extends OpenLibrary {
   private final UsageExamples examples;
   private final ThunkObject thunks;
   private final Optional<ArrivingFiles> late;
+
+  /** Compiles the late files for the trial. */
+  private final Optional<PlainObjects> latePlain;
+
   private final List<String> meterFlags;
   private final Map<String, String> uncallable = new TreeMap<>();
   private final Map<SuiteBuild.Part, String> plainObjects = new HashMap<>();
@@ -129,6 +133,13 @@ final class CppLibrary extends OpenLibrary {
     this.late = late;
     long startMillis = context.whole().nowMillis();
     List<LateBatch> coming = context.map(lateBatches(), it -> LateBatch.of(it, context));
+    this.latePlain =
+        late.map(
+            it ->
+                it.closing(
+                    compilePlain(
+                        plainSources(coming),
+                        it.closing(ScratchFolder.createIn(context.layout().resolve(""))))));
     List<Path> ofFixtures = choices.fixtures.stream().map(LibraryOptions.Fixture::file).toList();
     CppHeaders chosen =
         choices.headers.isPresent()
@@ -155,7 +166,7 @@ final class CppLibrary extends OpenLibrary {
     try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
         Background<Framework> found =
             Background.start("framework", () -> framework(choices.storedFramework));
-        PlainObjects plain = compilePlain(plainSources(coming), beside)) {
+        PlainObjects plain = compilePlain(plainSources(), beside)) {
       this.thunks =
           ThunkObject.compile(
               declared.without(restricted(declared, choices.wanted)),
@@ -211,6 +222,8 @@ final class CppLibrary extends OpenLibrary {
     if (add(late.map(ArrivingFiles::rest).orElse(List.of()))) {
       linked = link();
     }
+    latePlain.ifPresent(this::keep);
+    // A file that turns out to have a main function needs other flags.
     List<PlainObjects.Source> missing =
         plainSources().stream().filter(it -> !plainObjects.containsKey(it.part())).toList();
     try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
@@ -519,7 +532,6 @@ final class CppLibrary extends OpenLibrary {
     return plainSources().stream().map(PlainObjects.Source::part).toList();
   }
 
-  /** Those of late batches come first, because they are slow. */
   private List<PlainObjects.Source> plainSources(List<LateBatch> coming) {
     List<PlainObjects.Source> sources = new ArrayList<>();
     for (LateBatch each : coming) {
@@ -528,7 +540,6 @@ final class CppLibrary extends OpenLibrary {
           .map(it -> new SuiteBuild.Part(pathOf(it), suiteFlags(each.flags())))
           .forEach(it -> sources.add(new PlainObjects.Source(it, identity)));
     }
-    sources.addAll(plainSources());
     return sources;
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -77,6 +78,21 @@ final class LibraryTrial {
           new ArrayList<>(),
           new HashMap<>(),
           new HashMap<>());
+    }
+
+    /** The same after another run of some tests. It has the results of that run's rows. */
+    Result updated(Set<String> tests, Result later) {
+      NavigableMap<String, BitSet> all = new TreeMap<>(slots);
+      all.keySet().removeAll(tests);
+      all.putAll(later.slots);
+      return new Result(
+          later.failed,
+          later.notBuilt,
+          all,
+          later.onlyPlain,
+          later.refused,
+          later.rows,
+          later.checkedRows);
     }
 
     /** Why a test has not passed, as the rest of a sentence that starts with its name. */

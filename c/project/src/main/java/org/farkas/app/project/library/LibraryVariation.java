@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.farkas.app.delivery.StableTests;
 import org.farkas.base.Activity;
 import org.farkas.job.Suggestions;
@@ -56,13 +55,7 @@ final class LibraryVariation {
       return sheet;
     }
     Function<List<RowSheet.Entry>, String> printer =
-        some ->
-            library.printPlain(
-                sheet.with(
-                    IntStream.range(0, some.size())
-                        .mapToObj(
-                            i -> new RowSheet.Table(Integer.toString(i + 1), List.of(some.get(i))))
-                        .toList()));
+        some -> library.printPlain(sheet.numbered(some));
     Optional<List<StableTests.Verdict<RowSheet.Entry>>> verdicts;
     try (var _ = Activity.DELIVERY.start()) {
       verdicts =

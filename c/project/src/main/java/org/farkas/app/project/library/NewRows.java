@@ -103,25 +103,38 @@ final class NewRows {
   /** The slots of a test count only if it has run with exactly the rows that it keeps. */
   Delivery deliver(RowSheet first) {
     RowSheet sheet = first;
+    Set<String> settled = new HashSet<>();
+    LibraryTrial.Result tried = LibraryTrial.Result.empty();
     for (int round = 1; ; round++) {
       // A row that has varied in an earlier round would print no result.
-      RowSheet open = sheet.map(it -> Optional.of(it.expecting(Optional.of(RowSheet.UNKNOWN))));
-      RowRecording recording = RowRecording.of(trial, merged(open), names(sheet));
+      RowSheet open =
+          sheet
+              .with(sheet.tables().stream().filter(it -> !settled.contains(it.name())).toList())
+              .map(it -> Optional.of(it.expecting(Optional.of(RowSheet.UNKNOWN))));
+      RowRecording recording = RowRecording.of(trial, merged(open), names(open));
+      tried = settled.isEmpty() ? recording.trial() : tried.updated(names(open), recording.trial());
       boolean isLast =
-          round == MAX_ROUNDS
-              || !recording.trial().refused().isEmpty()
-              || library.context.whole().cancelled();
+          round == MAX_ROUNDS || !tried.refused().isEmpty() || library.context.whole().cancelled();
       Set<String> taken = new HashSet<>(names(sheet));
       taken.addAll(old.text().words());
-      RowSheet next =
-          sheet.with(
-              sheet.tables().stream()
-                  .flatMap(it -> recorded(it, recording, isLast, taken))
-                  .toList());
-      boolean needsRun = next.tables().stream().anyMatch(it -> !hasPassedWhole(it, recording));
-      sheet = next;
-      if (!needsRun) {
-        return stable(sheet, recording.trial());
+      List<RowSheet.Table> tables = new ArrayList<>();
+      for (RowSheet.Table each : sheet.tables()) {
+        tables.addAll(
+            settled.contains(each.name())
+                ? List.of(each)
+                : recorded(each, recording, isLast, taken).toList());
+      }
+      sheet = sheet.with(tables);
+      List<RowSheet.Table> passed =
+          tables.stream()
+              .filter(it -> settled.contains(it.name()) || hasPassedWhole(it, recording))
+              .toList();
+      if (passed.size() == tables.size()) {
+        return stable(sheet, tried);
+      }
+      // Committed tests must pass beside all new ones, so only a new suite is built in parts.
+      if (old.text().tests().isEmpty()) {
+        passed.forEach(it -> settled.add(it.name()));
       }
     }
   }

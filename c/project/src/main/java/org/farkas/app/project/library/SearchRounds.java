@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.farkas.app.project.module.LibraryKills;
 import org.farkas.base.Budget;
 import org.farkas.library.engine.LibrarySearch;
+import org.farkas.rows.EarlyTrial;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
@@ -74,7 +75,9 @@ record SearchRounds(
             engine,
             library.api(),
             byYield(
-                seeds.request(open.apply(wanted), mutants.unreached(), needsTest, stored, left)));
+                seeds.request(open.apply(wanted), mutants.unreached(), needsTest, stored, left)),
+            // In C, a second build of the whole suite takes no longer than this trial.
+            it -> library.language == Language.C ? EarlyTrial.NONE : new FirstRows(library, it));
     LibrarySearch.Result first = found;
     add.accept(found);
     mutants.take(found);
