@@ -318,9 +318,10 @@ public record LibraryObject(
   /** The preprocessed text of a file; empty if it has errors. */
   public static String preprocessed(Path file, List<String> flags, Path scratch) {
     Path text = scratch.resolve("preprocessed");
-    clang(command(file, flags, List.of("-E"), text), text, NativeBuild.CPP_TIMEOUT_MILLIS)
-        .apply(List.of());
-    return ProjectFiles.text(text, StandardCharsets.ISO_8859_1);
+    ToolRun run =
+        clang(command(file, flags, List.of("-E"), text), text, NativeBuild.CPP_TIMEOUT_MILLIS)
+            .apply(List.of());
+    return run.succeeded() ? ProjectFiles.text(text, StandardCharsets.ISO_8859_1) : "";
   }
 
   /** Compiles a text without sanitizers; it has one byte in each char. */

@@ -118,6 +118,15 @@ final class CppStatements extends Statements {
       case ScenarioValue.Scalar(String text)
           when cpp.isTemporary() && CppLiterals.isParameter(text) ->
           CppLiterals.cast(cpp.spelling(), text);
+      case ScenarioValue.Composed it when cpp.isTemporary() && DataParameter.of(it).isPresent() ->
+          CppLiterals.cast(
+              cpp.spelling(),
+              converted(
+                  parameter,
+                  CType.Int.CHAR,
+                  true,
+                  DataParameter.of(it).orElseThrow().text(),
+                  false));
       case ScenarioValue.Scalar it -> CppLiterals.number(it.text(), cpp.type(), exact);
       case ScenarioValue.Composed it when DataParameter.of(it).isPresent() -> {
         DataParameter data = DataParameter.of(it).orElseThrow();

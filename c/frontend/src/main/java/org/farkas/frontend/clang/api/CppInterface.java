@@ -52,7 +52,8 @@ public record CppInterface(
    *
    * @param type as C would pass it; an object is a pointer to a record
    * @param spelling the type in C++; of an object or a referenced number, without its qualifiers
-   * @param isTemporary whether it is a number to which no variable binds, as for {@code int &&}
+   * @param isTemporary whether it is a number or a text to which no variable binds, as for {@code
+   *     int &&}
    */
   public record Value(
       String name, CType type, Passing passing, String spelling, boolean isTemporary) {
@@ -64,6 +65,10 @@ public record CppInterface(
 
     Value named(String other) {
       return new Value(other, type, passing, spelling, isTemporary);
+    }
+
+    Value temporary() {
+      return new Value(name, type, passing, spelling, true);
     }
 
     Value passed(Passing other) {

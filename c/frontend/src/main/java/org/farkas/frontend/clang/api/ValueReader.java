@@ -233,17 +233,11 @@ final class ValueReader {
     if (literal.isPresent()) {
       return literal;
     } else if (!isObject(type)) {
-      return type.kind() == CXType_Pointer
-          ? pointer(name, type)
-          : number(type)
-              .map(
-                  it ->
-                      new Value(
-                          name,
-                          it,
-                          Passing.PLAIN,
-                          spelled(type),
-                          whole.kind() == CXType_RValueReference));
+      Optional<Value> value =
+          type.kind() == CXType_Pointer
+              ? pointer(name, type)
+              : number(type).map(it -> new Value(name, it, Passing.PLAIN, spelled(type)));
+      return value.map(it -> whole.kind() == CXType_RValueReference ? it.temporary() : it);
     }
     boolean moves =
         whole.kind() == CXType_RValueReference

@@ -106,6 +106,11 @@ final class FirstRows implements EarlyTrial {
         }
       }
     }
+    // If the bare calls of a row compile, the fault is in the text that shows its last one.
+    rows.stream()
+        .filter(row -> row.stream().noneMatch(it -> faults.containsKey(it.operation())))
+        .toList()
+        .forEach(row -> faults.put(row.getLast().operation(), "only its bare calls compile"));
     return faults;
   }
 

@@ -1,6 +1,7 @@
 package org.farkas.app.project.library;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -132,11 +133,18 @@ final class NewRows {
       if (passed.size() == tables.size()) {
         return stable(sheet, tried);
       }
-      // Committed tests must pass beside all new ones, so only a new suite is built in parts.
-      if (old.text().tests().isEmpty()) {
+      if (isBuiltInParts()) {
         passed.forEach(it -> settled.add(it.name()));
       }
     }
+  }
+
+  /**
+   * Whether a further trial needs only the tests that have changed. Committed tests must pass
+   * beside all new ones, so this holds only for a new suite.
+   */
+  private boolean isBuiltInParts() {
+    return old.text().tests().isEmpty();
   }
 
   private static boolean hasPassedWhole(RowSheet.Table table, RowRecording recording) {
@@ -196,7 +204,18 @@ final class NewRows {
       tried.slots().keySet().retainAll(suite.text().tests());
       return new Delivery(sheet, suite, tried);
     }
-    LibraryTrial.Result again = trial.runNew(suite);
+    Map<String, Integer> sizes = new HashMap<>();
+    recorded.tables().forEach(it -> sizes.put(it.name(), it.entries().size()));
+    RowSheet shortened =
+        sheet.with(
+            sheet.tables().stream()
+                .filter(it -> it.entries().size() != sizes.getOrDefault(it.name(), 0))
+                .toList());
+    LibraryTrial.Result again =
+        isBuiltInParts()
+            ? tried.updated(names(shortened), trial.runNew(merged(shortened)))
+            : trial.runNew(suite);
+    again.slots().keySet().retainAll(suite.text().tests());
     Map<Boolean, List<RowSheet.Table>> passed =
         sheet.tables().stream()
             .collect(Collectors.partitioningBy(it -> again.slots().containsKey(it.name())));
