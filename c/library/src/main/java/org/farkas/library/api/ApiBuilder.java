@@ -113,6 +113,7 @@ final class ApiBuilder {
                 case FIXTURE -> Purpose.FIXTURE;
                 case VIEW -> Purpose.VIEW;
                 case RELEASE -> Purpose.FREE;
+                case PROGRAM -> Purpose.PROGRAM;
               },
               withChoices(
                   paired(

@@ -67,9 +67,15 @@ final class EngineRuntime {
    * Returns the object of a program, and builds it unless the cache has it.
    *
    * @param program the name of its main file without the ending
+   * @param runsMain whether its runs may end the process. They then restore the data of the shared
+   *     libraries in C++ too.
    */
-  static Path object(String program, boolean cpp, Path scratch) {
+  static Path object(String program, boolean cpp, boolean runsMain, Path scratch) {
     SortedMap<String, String> sources = sources(program, cpp);
+    if (runsMain && sources.containsKey("system_state_cpp.c")) {
+      collect("system_state_c.c", cpp, sources);
+      sources.remove("system_state_cpp.c");
+    }
     ContentHash hash =
         new ContentHash()
             .add(FLAGS)

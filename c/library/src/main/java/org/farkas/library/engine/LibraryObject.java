@@ -21,7 +21,6 @@ import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
-import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.ast.CompilerError;
 import org.farkas.frontend.clang.driver.BuildSettings;
@@ -205,16 +204,14 @@ public record LibraryObject(
       flags.add(each.getKey() + Files.writeString(list, each.getValue()));
     }
     flags.addAll(
-        List.of(OtherFile.RENAMES_MAIN, "-fdata-sections", "-ferror-limit=0", "-x", "c++"));
+        List.of("-fdata-sections", "-ferror-limit=0", "-x", "c++"));
     return flags;
   }
 
-  /**
-   * The flags that rename {@code main}. In C, they also show each list of arguments to the search.
-   */
+  /** In C, the flags that rename {@code main}, and show each list of arguments to the search. */
   private static List<String> hooks(Language language, Path scratch) throws IOException {
     return language == Language.CPP
-        ? List.of(OtherFile.RENAMES_MAIN)
+        ? List.of()
         : List.of("-include", Files.writeString(scratch.resolve("hooks.h"), C_HOOKS).toString());
   }
 

@@ -77,6 +77,10 @@ public final class LibraryProgram {
     this.objects = List.copyOf(objects);
     this.own = objects.stream().map(LibraryObject::object).toList();
     join(own.isEmpty() ? List.of(LibraryObject.plain("", List.of(), scratch)) : own, joined);
+    // In C++, a function with another name would not return zero at its end.
+    if (defined.contains("main")) {
+      change(joined, "--redefine-syms=", Stream.of("main " + Externals.MAIN));
+    }
   }
 
   /** The flags for the other libraries that it needs. */
@@ -130,8 +134,10 @@ public final class LibraryProgram {
   private void addCopy(List<Path> objects, Set<String> symbols) throws IOException {
     Path copy = scratch.resolve("mutated.o");
     join(objects, copy);
+    // By this handle, exit_handlers.c tells the static objects of the two copies apart.
+    Stream<String> handle = Stream.of("__dso_handle").filter(_ -> cpp);
     change(
-        copy, "--redefine-syms=", symbols.stream().map(it -> it + " " + SupportText.MUTATED + it));
+        copy, "--redefine-syms=", Stream.concat(symbols.stream(), handle).distinct().map(it -> it + " " + SupportText.MUTATED + it));
     mutated = List.of(copy.toString());
   }
 
@@ -158,9 +164,10 @@ public final class LibraryProgram {
 
   /** A test may not reach a function whose stub the program lacks. */
   private List<String> inputs(String mainFile, Predicate<String> hasStub) {
+    boolean runsMain = objects.stream().anyMatch(it -> it.symbols().needed().contains("main"));
     List<String> all =
         new ArrayList<>(
-            List.of(EngineRuntime.object(mainFile, cpp, scratch).toString(), joined.toString()));
+            List.of(EngineRuntime.object(mainFile, cpp, runsMain, scratch).toString(), joined.toString()));
     if (cpp) {
       all.add("-Wl,--allow-multiple-definition"); // a suite includes fixtures, as the thunks do
     }

@@ -43,22 +43,14 @@ final class CStatements extends Statements {
   @Override
   Code code(Scenario.Operation step, ApiOperation operation) {
     List<String> arguments = arguments(operation, step);
-    String function = ListAdapter.calleeOf(operation);
     if (operation.purpose() == Purpose.PROGRAM) {
-      String input = arguments.removeLast();
-      if (!input.equals("NULL")) {
-        before.add("farkas_redirect_input(%s);".formatted(input));
-      }
-      arguments.removeIf("NULL"::equals);
-      arguments.add("NULL");
-      function = "farkas_program";
-    }
-    if (operation.purpose() == Purpose.ASSIGN) {
+      return program(arguments, "NULL");
+    } else if (operation.purpose() == Purpose.ASSIGN) {
       assignMembers(operation, arguments);
     } else if (step.result().isPresent()) {
       assign(step.result().get(), operation, arguments);
     } else {
-      String call = RowSheet.wrapped(function + "(", arguments, ")");
+      String call = RowSheet.wrapped(ListAdapter.calleeOf(operation) + "(", arguments, ")");
       return code(call, call);
     }
     return code("", "");

@@ -31,6 +31,13 @@ final class CppStatements extends Statements {
   @Override
   Code code(Scenario.Operation step, ApiOperation operation) {
     Call call = operation.cpp().orElseThrow();
+    if (operation.purpose() == ApiOperation.Purpose.PROGRAM) {
+      return program(
+          operation.parameters().stream()
+              .map(it -> argument(it, step.arguments().getOrDefault(it.name(), new ScenarioValue.Null()), call).text())
+              .toList(),
+          "nullptr");
+    }
     String expression = expression(step, operation, call);
     boolean constructs = call.result().passing() == Passing.CONSTRUCTION;
     String type = CppSupport.declarable(call.result().spelling());

@@ -55,12 +55,22 @@ public final class CppSupport {
   /** The fakes, helpers and files that some words name. */
   static String forSuite(CppInterface cpp, Set<String> words, String project) {
     String files = FolderText.of(words, project);
-    String tolerated =
-        SupportText.part("tolerated", words.contains("farkas_tolerates"))
-            .replace("extern void", "extern \"C\" void");
     return forCalls(cpp, words)
-        + tolerated
-        + (files.isEmpty() ? "" : "#include <cerrno>\n\n" + files);
+        + (words.contains("farkas_tolerates") ? partOfC("tolerated") : "")
+        + (files.isEmpty() ? "" : "#include <cerrno>\n\n" + files)
+        + (words.contains("farkas_program") ? program() : "");
+  }
+
+  private static String partOfC(String name) {
+    return SupportText.part(name, true).replace("extern void", "extern \"C\" void");
+  }
+
+  /** A program runs as in C, but starts with a function that prepares its streams. */
+  private static String program() {
+    return part("program")
+        + partOfC("program")
+            .replaceFirst("extern int farkas_other_main.*\\R", "")
+            .replace("farkas_other_main", "farkas_start_main");
   }
 
   /** The fakes and helpers that some words name. */

@@ -84,7 +84,7 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
               .formatted(
                   UNCHECKED,
                   names.getLast(),
-                  catches
+                  catches && each.kind() != CppInterface.Kind.PROGRAM
                       ? "try { %s } catch (...) { farkas_classify(); }".formatted(thunk(each))
                       : thunk(each),
                   ending));
@@ -252,6 +252,9 @@ public record CppThunks(LibraryApi api, CppInterface cpp, boolean catches) {
   }
 
   private static String thunk(Call call) {
+    if (call.kind() == CppInterface.Kind.PROGRAM) {
+      return "farkas_out->number = farkas_main(farkas_in[0].number, (char **)farkas_in[1].pointer, (char **)farkas_in[2].pointer);";
+    }
     Value result = call.result();
     boolean isStandard =
         result.objectClass().filter(it -> it.startsWith("std::")).isPresent()

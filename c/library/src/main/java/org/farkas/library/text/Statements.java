@@ -83,6 +83,19 @@ public abstract sealed class Statements permits CStatements, CppStatements {
     return new Code(List.copyOf(before), expression, alone);
   }
 
+  /** The run of a program. The last argument is its input, and some are the null pointer. */
+  final Code program(List<String> arguments, String nullPointer) {
+    List<String> words = new ArrayList<>(arguments);
+    String input = words.removeLast();
+    if (!input.equals(nullPointer)) {
+      before.add("farkas_redirect_input(%s);".formatted(input));
+    }
+    words.removeIf(nullPointer::equals);
+    words.add(nullPointer);
+    String call = RowSheet.wrapped("farkas_program(", words, ")");
+    return code(call, call);
+  }
+
   abstract Code code(Scenario.Operation step, ApiOperation operation);
 
   /** Whether a variable is its object or refers to it. The others are pointers or arrays. */

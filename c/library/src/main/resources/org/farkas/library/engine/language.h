@@ -25,6 +25,9 @@ void reset_language(void);
 /* Ends the variables of a test, as the end of its function does. */
 void destroy_variables(void);
 
+/* Lets exit() destroy the static objects of the program that is about to start. */
+void prepare_exit(void);
+
 /* Gives each thread a time slice. Returns how many have not ended. */
 int run_threads(void);
 

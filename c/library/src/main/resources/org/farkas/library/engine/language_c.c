@@ -13,6 +13,8 @@ void reset_language(void) {}
 
 void destroy_variables(void) {}
 
+void prepare_exit(void) {}
+
 int run_threads(void) {
   return 0;
 }

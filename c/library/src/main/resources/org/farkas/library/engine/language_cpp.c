@@ -1,7 +1,10 @@
 /* What the search needs only for C++: destructors, local statics and a clock. */
 #include "language.h"
 
+#include <stdlib.h>
+
 #include "cpp.h"
+#include "exit_handlers.h"
 #include "faults.h"
 #include "feedback.h"
 #include "heap.h"
@@ -49,9 +52,12 @@ int checks_object(UNUSED size_t size, UNUSED size_t alignment) {
   return 1;
 }
 
-/* A run initialises local statics again, so nothing is destroyed at the end. */
-EXPORTED int __cxa_atexit(void) {
-  return 0;
+static void on_end_of_program(UNUSED int status, UNUSED void *unused) {
+  run_exit_handlers();
+}
+
+void prepare_exit(void) {
+  on_exit(on_end_of_program, 0);
 }
 
 /* Initialising a local static is no change that a later test could see. */
@@ -102,6 +108,7 @@ void reset_language(void) {
   memset(__cxa_get_globals(), 0, sizeof(void *) + sizeof(int));
   *farkas_log = 0;
   reset_threads();
+  reset_exit_handlers();
   steady_clock.step = -1;
   steady_clock.nanoseconds = CLOCK_START;
 }

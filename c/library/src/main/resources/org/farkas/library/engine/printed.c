@@ -8,6 +8,7 @@
 #include "language.h"
 #include "model.h"
 #include "observations.h"
+#include "program.h"
 #include "scenario.h"
 
 enum { BUFFER_BYTES = 1 << 14 };
@@ -20,6 +21,11 @@ static struct printed {
 
 void take_printed(int stream, const char *text, size_t size) {
   struct printed *each = &printed[stream];
+  /* The streams of a C++ program write to those of C. */
+  if (stream >= COUT && is_in_program()) {
+    fwrite(text, 1, size, stream == COUT ? stdout : stderr);
+    return;
+  }
   if (!observer.current) {
     return;
   }

@@ -16,6 +16,7 @@
 #include "printed.h"
 #include "switches.h"
 #include "system.h"
+#include "system_state.h"
 
 enum { WORK_PER_PROGRAM = 400, MAX_EXTENSIONS = 5 };
 
@@ -66,6 +67,7 @@ int run_program(const struct step *step) {
     give_standard_input(input);
   }
   forget_printed();
+  prepare_exit();
   if (_setjmp(program.end) == 0) {
     word arguments[] = {{count}, {.pointer = words}, {.pointer = variables}};
     word result;
@@ -102,7 +104,7 @@ int has_run_program(void) {
 }
 
 _Noreturn void end_program(int status) {
-  if (language.is_cpp) {
+  if (!restores_system_state()) {
     /* The destructors of the standard library have run, so the worker is of no further use. */
     run.active = 0;
     _exit(EXIT_FAULT_OUTSIDE_RUN);

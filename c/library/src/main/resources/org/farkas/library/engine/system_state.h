@@ -1,12 +1,16 @@
 /*
- * The variables and the heap of the C library, and of the other shared libraries. In C, they
- * allocate from the checked heap during a run, and each run starts with their initial bytes. So a
- * scenario does not depend on the ones before it, even if it calls getopt() or exit().
+ * The variables and the heap of the C library, and of the other shared libraries. In C, and for a
+ * C++ program, they allocate from the checked heap during a run, and each run starts with their
+ * initial bytes. So a scenario does not depend on the ones before it, even if it calls getopt() or
+ * exit().
  */
 #ifndef FARKAS_SYSTEM_STATE_H
 #define FARKAS_SYSTEM_STATE_H
 
 #include "base.h"
+
+/* Tells whether each run starts with the initial bytes. */
+int restores_system_state(void);
 
 /* Adds the variables of shared libraries that lie in the program, such as optind. */
 void register_system_variables(void);

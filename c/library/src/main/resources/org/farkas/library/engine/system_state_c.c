@@ -110,6 +110,10 @@ EXPORTED void *realloc(void *old, size_t size) {
   return fresh;
 }
 
+int restores_system_state(void) {
+  return 1;
+}
+
 void register_system_variables(void) {
   const ElfW(Rela) *relocations = 0;
   const ElfW(Sym) *symbols = 0;

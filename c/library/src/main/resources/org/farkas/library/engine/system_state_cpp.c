@@ -1,8 +1,12 @@
-/* The standard library of C++ keeps its state, so a run only closes its streams. */
+/* Without a program, the standard library of C++ keeps its state, and a run only closes streams. */
 #include <stdio.h>
 
 #include "streams.h"
 #include "system_state.h"
+
+int restores_system_state(void) {
+  return 0;
+}
 
 void register_system_variables(void) {}
 

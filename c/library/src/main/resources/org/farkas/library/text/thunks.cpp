@@ -12,6 +12,7 @@ extern char farkas_log[240];
 void *farkas_storage(unsigned long size, unsigned long alignment);
 void farkas_keep_text(const char *text, unsigned long size);
 void farkas_require(const volatile void *start, unsigned long size);
+int farkas_main(int count, char **words, char **variables) __asm__("main");
 }
 
 #pragma clang attribute push(__attribute__((no_sanitize("address", "undefined", "coverage"))), apply_to = function)
@@ -90,7 +91,10 @@ struct farkas_printer : std::streambuf {
     char text = character;
     return print(stream, &text, 1), 0;
   }
-} farkas_printers[3];
+};
+
+/* The destructors of a program may still print. */
+__attribute__((no_destroy)) farkas_printer farkas_printers[3];
 }
 
 extern "C" void farkas_reset_streams(void (*print)(int, const char *, unsigned long)) {

@@ -1,5 +1,7 @@
 package org.farkas.frontend.clang.api;
 
+import java.util.stream.Stream;
+import java.util.LinkedHashMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,9 @@ public record CppInterface(
     List<String> exceptions,
     Set<String> names,
     Set<String> offered) {
+  /** That of a program without public headers. */
+  public static final CppInterface EMPTY =
+      new CppInterface(List.of(), new LinkedHashMap<>(), new LinkedHashMap<>(), List.of(), Set.of(), Set.of());
 
   /** How a value gets into or out of a call. */
   public enum Passing {
@@ -93,7 +98,9 @@ public record CppInterface(
     /** Reads a part of a standard object that only exists in some states, so only views call it. */
     VIEW,
     FIXTURE,
-    RELEASE
+    RELEASE,
+    /** Runs {@code main} in a process of its own. */
+    PROGRAM
   }
 
   /**
@@ -224,6 +231,11 @@ public record CppInterface(
 
   private CppInterface with(List<Call> others) {
     return new CppInterface(others, classes, constants, exceptions, names, offered);
+  }
+
+  /** The same with a further call. */
+  public CppInterface plus(Call call) {
+    return with(Stream.concat(calls.stream(), Stream.of(call)).toList());
   }
 
   /** The same without some calls. */

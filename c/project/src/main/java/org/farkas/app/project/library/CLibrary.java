@@ -65,7 +65,7 @@ final class CLibrary extends OpenLibrary {
   final boolean isProgram;
 
   /** Whether nothing suggests that others call the functions in its headers. */
-  final boolean isOnlyProgram;
+  private final boolean isOnlyProgram;
 
   final Optional<TestFramework> framework;
 
@@ -221,6 +221,11 @@ final class CLibrary extends OpenLibrary {
       all.put("main", Externals.MAIN);
     }
     return all;
+  }
+
+  @Override
+  boolean isOnlyProgram() {
+    return isOnlyProgram;
   }
 
   @Override

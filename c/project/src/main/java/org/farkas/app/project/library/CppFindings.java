@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ record CppFindings(CppLibrary library) {
 
   /** Its text, with one byte in each char. */
   String print(SequencedMap<String, LibraryCalls> tests) {
-    boolean opensFiles = library.externals.stream().anyMatch(Externals::opensFiles);
+    boolean opensFiles = library.main.isPresent() || library.externals.stream().anyMatch(Externals::opensFiles);
     List<LinkedCppSuite.Body> bodies =
         tests.entrySet().stream()
             .map(
@@ -48,17 +49,29 @@ record CppFindings(CppLibrary library) {
         library.suite.findings(library.api().cpp().orElseThrow(), bodies, command()));
   }
 
-  /** How the user builds it. */
+  /** How the user builds it. The file with a program's {@code main} needs its own flags. */
   private String command() {
     String program = "findings_" + library.unit;
+    Optional<String> main = library.main.map(it -> library.pathOf(it.file().source()));
+    List<String> commands = new ArrayList<>();
+    List<String> inputs = new ArrayList<>(List.of(program + ".cpp"));
+    for (SuiteBuild.Part each : library.deliveredSources()) {
+      if (main.filter(each.source()::equals).isPresent()) {
+        inputs.add(program + "_main.o");
+        commands.add(compilation(each.flags(), List.of("-c", each.source()), inputs.getLast()));
+      } else {
+        inputs.add(each.source());
+      }
+    }
+    inputs.add(Confinement.OBJECT);
+    inputs.addAll(library.installed);
+    commands.add(compilation(library.flagsOfSuite(), inputs, program));
+    return String.join(" && ", commands);
+  }
+
+  private static String compilation(List<String> flags, List<String> inputs, String output) {
     return Stream.of(
-            List.of("c++", "-g", "-w", "-fsanitize=address,undefined"),
-            library.flagsOfSuite(),
-            List.of(program + ".cpp"),
-            library.sources().stream().map(SuiteBuild.Part::source).toList(),
-            List.of(Confinement.OBJECT),
-            library.installed,
-            List.of("-o", program))
+            List.of("c++", "-g", "-w", "-fsanitize=address,undefined"), flags, inputs, List.of("-o", output))
         .flatMap(List::stream)
         .map(Shell::word)
         .collect(Collectors.joining(" "));

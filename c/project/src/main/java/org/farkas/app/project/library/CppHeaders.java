@@ -31,6 +31,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record CppHeaders(List<Path> headers, List<Path> included, List<Path> sources) {
+  static final CppHeaders NONE = new CppHeaders(List.of(), List.of(), List.of());
+
   /** So many headers that do not compile are named without {@code --verbose}. */
   private static final int MAX_NAMED = 10;
 
@@ -98,8 +100,8 @@ record CppHeaders(List<Path> headers, List<Path> included, List<Path> sources) {
   /** The headers that compile, with their calls. */
   record Read(CppHeaders exposed, CppInterface declared) {}
 
-  /** Leaves out the headers that do not compile after the others. */
-  Read read(List<String> flags, ParsedHeaders.Callers callers, LibraryContext context)
+  /** Leaves out the headers that do not compile after the others. A program needs none. */
+  Read read(List<String> flags, ParsedHeaders.Callers callers, boolean isProgram, LibraryContext context)
       throws IOException {
     List<Path> left = new ArrayList<>(headers);
     Map<Path, String> faulty = new TreeMap<>();
@@ -129,6 +131,9 @@ record CppHeaders(List<Path> headers, List<Path> included, List<Path> sources) {
       }
     }
     name(faulty, context);
+    if (isProgram) {
+      return new Read(NONE, CppInterface.EMPTY);
+    }
     throw LibraryProgram.failure("it has no public header that compiles");
   }
 

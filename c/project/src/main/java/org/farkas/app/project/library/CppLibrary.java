@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.library.api.ProgramCall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ final class CppLibrary extends OpenLibrary {
 
   final CppHeaders exposed;
   final Choices choices;
+  final Optional<TestedMain> main;
   private final UsageExamples examples;
   private final ThunkObject thunks;
   private final LibraryProgram program;
@@ -94,7 +96,8 @@ final class CppLibrary extends OpenLibrary {
       List<LibraryOptions.Fixture> fixtures,
       List<FaultSite> tolerated,
       Optional<String> storedFramework,
-      Predicate<CppInterface.Call> wanted) {}
+      Predicate<CppInterface.Call> wanted,
+      CppSurroundings surroundings) {}
 
   /**
    * Reads the headers, and compiles their thunks. Beside the thunks, other processors compile the
@@ -112,6 +115,8 @@ final class CppLibrary extends OpenLibrary {
     super(unit, own, choices.tolerated, context);
     this.choices = choices;
     long startMillis = context.whole().nowMillis();
+    this.main = choices.surroundings.runsMain() ? TestedMain.in(own, unit, context) : Optional.empty();
+    choices.surroundings.linked().forEach(it -> files.add(it.withoutMarks()));
     List<Path> ofFixtures = choices.fixtures.stream().map(LibraryOptions.Fixture::file).toList();
     CppHeaders chosen =
         choices.headers.isPresent()
@@ -121,7 +126,7 @@ final class CppLibrary extends OpenLibrary {
     // Most often all headers compile, so their decisions are read beside their calls.
     try (Background<MarkedHeaders> ahead =
         Background.start("headers", () -> context.run(this::readHeaders, chosen))) {
-      read = chosen.read(flagsOfCalls(), callers(texts), context);
+      read = chosen.read(flagsOfCalls(), callers(texts), main.isPresent(), context);
       this.exposed = read.exposed();
       this.markedHeaders = exposed.equals(chosen) ? ahead.result() : readHeaders(exposed);
     }
@@ -139,10 +144,10 @@ final class CppLibrary extends OpenLibrary {
         Background<Framework> framework =
             Background.start("framework", () -> framework(choices.storedFramework));
         PlainObjects plain =
-            compile(build(unit + ".cpp", List.of(), List.of()), plainSources(), beside.path())) {
+            compile(build(unit + ".cpp", List.of(), sources(), List.of()), plainSources(), beside.path())) {
       this.thunks =
           ThunkObject.compile(
-              declared.without(restricted(declared, choices.wanted)),
+              withMain(declared.without(restricted(declared, choices.wanted))),
               examples,
               markedHeaders.forThunks(LibraryFile.endSlot(files), flagsOfCalls()),
               context.newFolder());
@@ -196,6 +201,20 @@ final class CppLibrary extends OpenLibrary {
       this.openingMillis = context.whole().nowMillis() - startMillis;
       this.plainObjects = plain.of(sources());
     }
+  }
+
+  private CppInterface withMain(CppInterface calls) {
+    return main.isPresent() ? calls.plus(ProgramCall.MAIN) : calls;
+  }
+
+  @Override
+  boolean isOnlyProgram() {
+    return main.isPresent() && exposed.headers().isEmpty();
+  }
+
+  @Override
+  Map<String, String> stubs() {
+    return main.isPresent() ? Map.of("main", Externals.MAIN) : Map.of();
   }
 
   private void noteUncallable(CppInterface declared) {
@@ -427,14 +446,22 @@ final class CppLibrary extends OpenLibrary {
     return plainSources().stream().map(PlainObjects.Source::part).toList();
   }
 
+  /** The same for the build that the user runs. */
+  List<SuiteBuild.Part> deliveredSources() {
+    return sources().stream().map(part -> main.map(it -> it.delivered(part)).orElse(part)).toList();
+  }
+
   /** A new header may hide one that a stored object has read, so their paths are compared. */
   private List<PlainObjects.Source> plainSources() {
     List<PlainObjects.Source> sources = new ArrayList<>();
     for (LibraryFile each : files) {
       List<String> flags = new ArrayList<>(suiteFlags(each));
-      flags.addAll(each.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
+      Optional<TestedMain> ownMain = main.filter(it -> it.file().source().equals(each.source()));
+      if (each.hasMain()) {
+        flags.addAll(ownMain.map(TestedMain::flags).orElse(List.of(OtherFile.RENAMES_MAIN)));
+      }
       List<String> identity =
-          each.measured().isEmpty()
+          each.measured().isEmpty() || ownMain.isPresent()
               ? List.of()
               : List.of(
                   context.tests().toString(),
@@ -459,11 +486,11 @@ final class CppLibrary extends OpenLibrary {
     return forTests(suiteFlags(own.getFirst()));
   }
 
-  private SuiteBuild build(String file, List<String> more, List<String> libraries) {
+  private SuiteBuild build(String file, List<String> more, List<SuiteBuild.Part> sources, List<String> libraries) {
     return SuiteBuild.ofCpp(
             file,
             Stream.concat(flagsOfSuite().stream(), more.stream()).toList(),
-            sources(),
+            sources,
             Stream.concat(libraries.stream(), linkFlags().stream()).toList(),
             false)
         .with(toolchain);
@@ -479,8 +506,9 @@ final class CppLibrary extends OpenLibrary {
         build(
             suite.fileName(),
             suite.catchStyle().map(CatchStyle::flag).stream().toList(),
+            deliveredSources(),
             suite.libraries()),
-        List.of());
+        main.map(TestedMain::header).stream().toList());
   }
 
   @Override
@@ -498,7 +526,7 @@ final class CppLibrary extends OpenLibrary {
   @Override
   SuiteCompiler plainCompiler() {
     return compiler(
-        build(suite.fileName(), List.of(projectFlag()), List.of("-pthread")), context.tests());
+        build(suite.fileName(), List.of(projectFlag()), sources(), List.of("-pthread")), context.tests());
   }
 
   @Override

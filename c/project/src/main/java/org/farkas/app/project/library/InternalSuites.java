@@ -85,7 +85,7 @@ final class InternalSuites {
    * internal, or if the builds would take much of its own time.
    */
   static long reserveMillis(OpenLibrary library, Budget time) {
-    if (!(library instanceof CppLibrary cpp) || !library.context.hasDeadline()) {
+    if (!(library instanceof CppLibrary cpp) || !library.context.hasDeadline() || !mayHaveAny(cpp)) {
       return 0;
     }
     Predicate<String> isInternal = isInternal(cpp);
@@ -104,6 +104,12 @@ final class InternalSuites {
             && 3 * reserve <= time.remainingMillis()
         ? reserve
         : 0;
+  }
+
+  /** No suite can include the file with {@code main}. */
+  static boolean mayHaveAny(CppLibrary library) {
+    return !library.choices.surroundings().isBesideLibraries()
+        && !library.own.stream().allMatch(LibraryFile::hasMain);
   }
 
   /** The private methods of a public class are no nearer to a suite that includes their file. */
@@ -224,7 +230,8 @@ final class InternalSuites {
                 library.choices.fixtures(),
                 library.choices.tolerated(),
                 stored.map(it -> it.build().framework()).or(library.choices::storedFramework),
-                _ -> true),
+                _ -> true,
+                CppSurroundings.NONE),
             texts,
             context);
     LibraryReport report =

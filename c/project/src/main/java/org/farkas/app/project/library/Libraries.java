@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ public final class Libraries {
   private static final long DEFAULT_MILLIS = 60_000;
   private static final long LEAST_COMPILE_MILLIS = 20_000;
   private static final long LEAST_PROGRAM_MILLIS = 6_000;
+  private static final long LEAST_CPP_PROGRAM_MILLIS = 12_000;
 
   /** The builds of a C++ library take about four times as long as the reading of its files. */
   private static final double CPP_READING_SHARE = 0.2;
@@ -254,9 +256,13 @@ public final class Libraries {
                     left,
                     part.applyAsDouble(group)));
     internals.forEach(it -> attempt("the internal code", () -> runInternal(it)));
+    int firstSlot = Math.max(cSlots, LibraryFile.endSlot(cppFiles));
     if (wants(Language.C)) {
-      int firstSlot = Math.max(cSlots, LibraryFile.endSlot(cppFiles));
-      attempt("a program", () -> runPrograms(context.programs(ofC), files, firstSlot, texts));
+      attempt("a program", () -> runPrograms(Language.C, ofC, files, firstSlot, texts));
+    }
+    if (wants(Language.CPP)) {
+      List<LibraryFile> all = Stream.concat(cppFiles.stream(), files.stream()).toList();
+      attempt("a program", () -> runPrograms(Language.CPP, candidates, all, firstSlot, texts));
     }
   }
 
@@ -281,35 +287,40 @@ public final class Libraries {
     }
   }
 
-  /** Programs come after the libraries, and leave most of the remaining time to direct searches. */
+  /** Programs come after the libraries, and leave the direct searches their share of the time. */
   private void runPrograms(
-      List<ModuleSource> sources,
+      Language language,
+      List<ModuleSource> sourcesOfLibraries,
       List<LibraryFile> ofLibraries,
       int firstSlot,
       ProjectTexts texts) {
-    boolean hasSuite = unjudged.stream().anyMatch(it -> it.unit().contains(OF_PROGRAM));
+    List<ModuleSource> sources = context.programs(language, sourcesOfLibraries);
+    boolean hasSuite = unjudged.stream().anyMatch(it -> it.language() == language && it.unit().contains(OF_PROGRAM));
     if (sources.isEmpty() || !(addsLanguages || hasSuite)) {
       return;
     }
-    long reserve = SearchRounds.reserveMillis(slots(ofLibraries));
+    boolean isCpp = language == Language.CPP;
+    long leastMillis = leastProgramMillis(language);
+    long reserve = isCpp ? 0 : SearchRounds.reserveMillis(slots(ofLibraries));
     long left =
         context.hasDeadline()
             ? context.remainingMillis() - reserve
             : context.options().totalMillis().orElse(DEFAULT_MILLIS);
-    if (!hasSuite && context.hasDeadline() && left < LEAST_PROGRAM_MILLIS) {
+    if (!hasSuite && context.hasDeadline() && left < leastMillis) {
       throw noTimeForProgram();
     }
-    Budget time = context.time(Math.max(LEAST_PROGRAM_MILLIS, (long) (SHARE * left)));
+    Budget time = context.time(Math.max(leastMillis, (long) ((isCpp ? CPP_SHARE : SHARE) * left)));
     List<LibraryFile> files =
         new LibraryCompiler(
                 context, Optional.of(time).filter(_ -> context.hasDeadline() && !hasSuite))
             .all(sources, firstSlot);
-    long millis = Math.max(LEAST_PROGRAM_MILLIS / 2, time.remainingMillis());
+    long millis = Math.max(leastMillis / 2, time.remainingMillis());
     LibraryGroups.of(files, context.sources().targets())
         .forEach(
             (target, group) -> {
+              group.sort(Comparator.comparing(it -> it.language() != language));
               List<LibraryFile> all = LibraryGroups.withNeeded(group, ofLibraries);
-              if (group.stream().anyMatch(LibraryFile::hasMain)) {
+              if (group.stream().anyMatch(it -> it.hasMain() && it.language() == language)) {
                 runOne(
                     new Group(target, group, all.subList(group.size(), all.size()), true),
                     texts,
@@ -317,6 +328,10 @@ public final class Libraries {
                     slots(group) / (double) Math.max(1, slots(files)));
               }
             });
+  }
+
+  private static long leastProgramMillis(Language language) {
+    return language == Language.CPP ? LEAST_CPP_PROGRAM_MILLIS : LEAST_PROGRAM_MILLIS;
   }
 
   private static DiagnosticException noTimeForProgram() {
@@ -370,7 +385,7 @@ public final class Libraries {
               if (files.isProgram
                   && stored.isEmpty()
                   && context.hasDeadline()
-                  && context.remainingMillis() < LEAST_PROGRAM_MILLIS) {
+                  && context.remainingMillis() < leastProgramMillis(group.getFirst().language())) {
                 throw noTimeForProgram();
               }
               Budget share = context.time(millis);
@@ -383,13 +398,7 @@ public final class Libraries {
                               : new CppLibrary(
                                   unit,
                                   it,
-                                  new CppLibrary.Choices(
-                                      Optional.empty(),
-                                      fixturesIn(Language.CPP),
-                                      wishes.tolerated(),
-                                      stored.map(each -> each.build().framework()),
-                                      _ -> true),
-                                  texts,
+cppChoices(stored, files),                                  texts,
                                   context),
                       group);
               if (stored.isPresent() || isWorthSearching(library)) {
@@ -403,12 +412,10 @@ public final class Libraries {
                                     searchMillis(it, millis, share)
                                         - InternalSuites.reserveMillis(it, share),
                                 result.credit,
-                                wishes.installs()
-                                    && !files.isProgram
-                                    && !(it instanceof CLibrary ofC && ofC.isOnlyProgram)),
+                                wishes.installs() && !files.isProgram && !it.isOnlyProgram()),
                         library);
                 result.reports.add(report);
-                if (library instanceof CppLibrary cpp) {
+                if (library instanceof CppLibrary cpp && InternalSuites.mayHaveAny(cpp)) {
                   boolean adds =
                       (stored.isEmpty() || wishes.mode() == LibraryOptions.Mode.ON)
                           && report.changes().isEmpty()
@@ -450,6 +457,17 @@ public final class Libraries {
     }
     return new CLibrary.Choices(
         fixturesIn(Language.C), wishes.tolerated(), stored.map(_ -> stubs), Set.of(), linked);
+  }
+
+  private CppLibrary.Choices cppChoices(Optional<StoredLibrary> stored, Group files) {
+    CppSurroundings surroundings = CppSurroundings.of(stored);
+    return new CppLibrary.Choices(
+        Optional.of(CppHeaders.NONE).filter(_ -> files.isProgram),
+        files.isProgram ? List.of() : fixturesIn(Language.CPP),
+        wishes.tolerated(),
+        stored.map(it -> it.build().framework()),
+        _ -> true,
+        files.isProgram ? surroundings.beside(files.linked) : surroundings);
   }
 
   private List<LibraryOptions.Fixture> fixturesIn(Language language) {

@@ -98,19 +98,22 @@ public record LibraryContext(
         this::isMeasured);
   }
 
-  /** The C files of the programs that the project delivers beside some libraries. */
-  List<ModuleSource> programs(List<ModuleSource> ofLibraries) {
+  /**
+   * The files of the programs that the project delivers beside some libraries. A C++ program may
+   * have C files too.
+   */
+  List<ModuleSource> programs(Language language, List<ModuleSource> ofLibraries) {
     List<ModuleSource> all =
         sources.files.get().stream()
             .filter(
                 it ->
-                    Language.of(it.file()) == Language.C
+                    (language == Language.CPP || Language.of(it.file()) == Language.C)
                         && !ofLibraries.contains(it)
                         && !isForCeedling(it))
             .filter(it -> sources.targets.apply(it).kind() == BuildTarget.Kind.PROGRAM)
             .toList();
     Set<BuildTarget> wanted =
-        all.stream().filter(this::isMeasured).map(sources.targets).collect(Collectors.toSet());
+        all.stream().filter(it -> isMeasured(it) && Language.of(it.file()) == language).map(sources.targets).collect(Collectors.toSet());
     return all.stream().filter(it -> wanted.contains(sources.targets.apply(it))).toList();
   }
 

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.library.engine.Externals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -115,6 +116,6 @@ record LibraryFile(
   }
 
   boolean hasMain() {
-    return symbols().strong().stream().anyMatch(it -> it.matches("(_Z17)?farkas_other_main.*"));
+    return symbols().strong().stream().anyMatch(it -> it.equals("main") || it.equals(Externals.MAIN));
   }
 }

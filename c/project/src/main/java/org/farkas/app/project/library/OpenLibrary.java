@@ -93,6 +93,9 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
     return !includedSources().isEmpty();
   }
 
+  /** Whether its tests only run {@code main}. */
+  abstract boolean isOnlyProgram();
+
   /** The sources that its suite includes for their internal code, from the root. */
   List<Path> includedSources() {
     return List.of();
