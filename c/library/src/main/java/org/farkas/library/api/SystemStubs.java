@@ -1,5 +1,6 @@
 package org.farkas.library.api;
 
+import java.util.regex.Pattern;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The functions of the system that a C suite replaces: those for sockets, processes and devices,
  * and those whose results do not repeat. Any other such function costs only the scenarios that
- * reach it, because the sandbox refuses its system call.
+ * reach it, because the sandbox refuses its system call. A C++ suite has only some of the stubs.
  */
 @NullMarked
 public final class SystemStubs {
@@ -55,7 +56,27 @@ public final class SystemStubs {
     add("random", "rand random lrand48 arc4random getpid");
     add("entropy", "getrandom arc4random_buf");
     add("error", "getentropy");
+    // The same in the standard library of C++, with the symbols of libstdc++.
+    add("time_point", "_ZNSt6chrono3_V212system_clock3nowEv");
+    add("new_device", "_ZNSt13random_device7_M_initERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEE");
+    add("new_device", "_ZNSt13random_device7_M_initERKSs");
+    add("draw", "_ZNSt13random_device9_M_getvalEv");
+    add("zero", "_ZNSt13random_device7_M_finiEv");
   }
+
+  /**
+   * The functions for which a C++ suite has the same stubs. They also replace the suite's own calls
+   * in a row, so those that it needs for files and processes are not among them.
+   */
+  private static final Pattern OF_CPP =
+      Pattern.compile(
+          String.join(
+              "|",
+              "(secure_)?getenv|getlogin|getpw(uid|nam)|gete?[ug]id|isatty|setlocale",
+              "(__sysv_)?signal|sigaction",
+              "time|gettimeofday|clock(_gettime)?|u?sleep|tzset|(local|c)time(_r)?|mktime|timelocal",
+              "s?rand(om)?|[sl]rand48|arc4random(_buf)?|getrandom|getentropy",
+              "_Z.*"));
 
   private SystemStubs() {}
 
@@ -67,6 +88,10 @@ public final class SystemStubs {
 
   public static Optional<String> of(String function) {
     return Optional.ofNullable(STUBS.get(function));
+  }
+
+  public static Optional<String> ofCpp(String function) {
+    return of(function).filter(_ -> OF_CPP.matcher(function).matches());
   }
 
   public static boolean isStub(String function) {

@@ -72,14 +72,16 @@ public final class Externals {
   }
 
   /**
-   * What the search of a C++ library calls in place of some functions. Its suite has no stubs, so
-   * no test may reach a function that needs one.
+   * What the search of a C++ library calls in place of some functions. No test may reach a
+   * function that needs a stub, unless it is among those of the suite.
    */
-  public static Map<String, String> ofCpp(Set<String> externals, Set<String> undefined) {
+  public static Map<String, String> ofCpp(Set<String> externals, Set<String> undefined, Map<String, String> stubs) {
     Map<String, String> all = new TreeMap<>();
     for (String each : externals) {
       if (each.matches(HEAP)) {
         all.put(each, "farkas_heap_" + each);
+      } else if (stubs.containsKey(each)) {
+        all.put(each, stubs.get(each));
       } else if (undefined.contains(each)
           || UNREPEATABLE_IN_CPP.matcher(each).matches()
           // The search runs threads itself, and lets them sleep.

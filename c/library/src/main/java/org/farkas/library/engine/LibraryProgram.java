@@ -1,5 +1,6 @@
 package org.farkas.library.engine;
 
+import org.farkas.library.text.CppStubs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,7 +186,7 @@ public final class LibraryProgram {
               && SystemStubs.isStub(stub)
               && !SystemStubs.opensFiles(stub)) {
             noted.put(symbol, stub);
-          } else {
+          } else if (!(cpp && SystemStubs.isStub(stub))) { // a C++ suite has its own wrappers
             all.add("-Wl,--defsym=__wrap_%s=%s".formatted(symbol, stub));
           }
         });
@@ -255,9 +256,14 @@ public final class LibraryProgram {
     return engine(List.of(calls.object()), support::defines, toolchain);
   }
 
-  /** The same with the objects of thunks, unless the library has them. */
-  public Path engine(List<Path> thunks, BuildToolchain toolchain) {
-    return engine(thunks, _ -> false, toolchain);
+  /** Links the search of a C++ library, which has its thunks. */
+  public Path engine(CppStubs stubs, BuildToolchain toolchain) throws IOException {
+    List<Path> objects = new ArrayList<>();
+    if (!stubs.bySymbol().isEmpty()) {
+      Path file = Files.writeString(scratch.resolve("stubs.c"), stubs.forSearch());
+      objects.add(LibraryObject.compile(file, List.of(), scratch.resolve("stubs.o")).object());
+    }
+    return engine(objects, stubs.bySymbol()::containsValue, toolchain);
   }
 
   private Path engine(List<Path> thunks, Predicate<String> hasStub, BuildToolchain toolchain) {

@@ -33,7 +33,8 @@ public record LinkedCppSuite(
     Optional<TestFramework> framework,
     String includes,
     String project,
-    Collection<String> missing) {
+    Collection<String> missing,
+    CppStubs systemStubs) {
   private static final String QUIET =
       Stream.of(
               "deprecated-declarations",
@@ -83,9 +84,10 @@ public record LinkedCppSuite(
   }
 
   public List<String> libraries() {
-    return catchStyle()
+    List<String> ofFramework = catchStyle()
         .map(it -> it.libraries(false))
         .orElse(framework.isEmpty() ? List.of("-pthread") : CppProgram.GOOGLE_TEST);
+    return Stream.concat(ofFramework.stream(), systemStubs.linkFlags().stream()).toList();
   }
 
   private String head() {
@@ -111,7 +113,7 @@ public record LinkedCppSuite(
     return all.stream()
         .map(it -> stub(it, all.indexOf(it) + 1))
         .collect(
-            Collectors.joining("", all.isEmpty() ? "" : BEFORE_STUBS, all.isEmpty() ? "" : "\n"));
+            Collectors.joining("", all.isEmpty() ? "" : BEFORE_STUBS, all.isEmpty() ? "" : "\n")) + systemStubs.forSuite();
   }
 
   private static String stub(String symbol, int number) {
@@ -151,7 +153,7 @@ public record LinkedCppSuite(
             cpp,
             sheet,
             project,
-            "farkas_calls();" + (missing.isEmpty() ? "" : " farkas_runs_rows = true;"),
+            "farkas_calls();" + (missing.isEmpty() ? "" : " farkas_runs_rows = true;") + systemStubs.start(),
             comparison());
     boolean forks = tests.stream().anyMatch(Body::alone);
     String bodies = tests.stream().map(this::test).collect(Collectors.joining("\n"));
@@ -234,7 +236,7 @@ public record LinkedCppSuite(
                 .formatted(Confinement.command(false), command.replace("*/", "*''/"), unit));
     out.append(includes).append(PROCESSES).append('\n').append(stubs()).append(support);
     runs.forEach(
-        it -> out.append("static void finding_%s() {\n%s}\n\n".formatted(it.id, it.statements)));
+        it -> out.append("static void finding_%s() {%s\n%s}\n\n".formatted(it.id, systemStubs.start(), it.statements)));
     out.append(CppSuite.resource("findings.cpp")).append("\nint main() {\n");
     for (int i = 0; i < runs.size(); i++) {
       out.append(

@@ -43,8 +43,10 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
               "ready",
               "poll",
               "random",
+              "random_device",
               "entropy",
               "time",
+              "time_point",
               "zone",
               "locale",
               "setting",
@@ -71,15 +73,32 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
     return needed ? Resources.text(SupportText.class, name + ".c") + "\n" : "";
   }
 
+  /** The definitions of some stubs for the system, which are valid in C and C++. */
+  static String systemParts(Set<String> stubs) {
+    return SYSTEM_PARTS.stream()
+        .filter(text -> stubs.stream().anyMatch(it -> text.contains(it + "(")))
+        .collect(Collectors.joining());
+  }
+
+  /** The statements that prepare these stubs for the next test. */
+  static List<String> systemResets(Set<String> stubs) {
+    List<String> all = new ArrayList<>();
+    if (stubs.contains("farkas_system_random")) {
+      all.add("farkas_chance = 0;");
+    }
+    if (stubs.contains("farkas_system_draw")) {
+      all.add("farkas_draws = 0;");
+    }
+    return all;
+  }
+
   private String shared(boolean forSearch, Predicate<String> used) {
     return part("checksum", true)
         + part("callbacks", forSearch || !api.fakes().isEmpty())
         + part("device", api.has(FakeFunction.Kind.DEVICE))
         + part("pipe", api.has(FakeFunction.Kind.READ))
         + part("readings", api.operation("farkas_set_reading").isPresent())
-        + SYSTEM_PARTS.stream()
-            .filter(text -> stubs.stream().anyMatch(it -> text.contains(it + "(")))
-            .collect(Collectors.joining())
+        + systemParts(stubs)
         + api.fakes().stream()
             .filter(it -> it.isStub() || used.test(it.name()))
             .map(it -> new FakeText(it, api, forSearch).definition() + "\n")
@@ -139,9 +158,7 @@ public record SupportText(LibraryApi api, String preamble, Set<String> stubs, St
       all.add("farkas_pipe_start = farkas_pipe_end = 0;");
     }
     api.operation("farkas_set_reading").ifPresent(_ -> all.add("farkas_reading = 0;"));
-    if (stubs.contains("farkas_system_random")) {
-      all.add("farkas_chance = 0;");
-    }
+    all.addAll(systemResets(stubs));
     return all;
   }
 

@@ -12,7 +12,7 @@ struct tm *farkas_system_local_date_r(const time_t *moment, struct tm *date)
 {
     const struct tm *found = gmtime(moment);
 
-    return found == NULL ? NULL : memcpy(date, found, sizeof *date);
+    return found == NULL ? NULL : (struct tm *)memcpy(date, found, sizeof *date);
 }
 
 time_t farkas_system_local_moment(struct tm *date)

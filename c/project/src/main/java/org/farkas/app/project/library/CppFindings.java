@@ -65,6 +65,7 @@ record CppFindings(CppLibrary library) {
     }
     inputs.add(Confinement.OBJECT);
     inputs.addAll(library.installed);
+    inputs.addAll(library.suite.systemStubs().linkFlags());
     commands.add(compilation(library.flagsOfSuite(), inputs, program));
     return String.join(" && ", commands);
   }
@@ -92,7 +93,7 @@ record CppFindings(CppLibrary library) {
         .program()
         .link(
             LibraryObject.compile(file, flags, file.resolveSibling("calls.o")).object(),
-            library.meter(),
+            Stream.concat(library.program().meter(_ -> true).stream(), library.suite.systemStubs().linkFlags().stream()).toList(),
             library.toolchain);
   }
 }

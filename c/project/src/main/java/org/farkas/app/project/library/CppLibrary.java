@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import org.farkas.library.text.CppStubs;
 import org.farkas.library.api.ProgramCall;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
-/** A C++ library. Its suite links the unchanged sources, and has no stubs for the system. */
+/** A C++ library. Its suite links the unchanged sources. */
 @NullMarked
 final class CppLibrary extends OpenLibrary {
   /** So many tests take as long to compile as the header of their framework. */
@@ -168,7 +169,8 @@ final class CppLibrary extends OpenLibrary {
         undefined = undefined(undefined);
       }
 
-      Map<String, String> replacements = Externals.ofCpp(externals, undefined);
+      CppStubs stubs = choices.surroundings.stubsFor(externals);
+      Map<String, String> replacements = Externals.ofCpp(externals, undefined, stubs.bySymbol());
       this.program =
           new LibraryProgram(objects, replacements, Language.CPP, linkFlags(), context.newFolder());
       // The variables of the sources must exist once, so the suite's own marked copy replaces the
@@ -193,7 +195,8 @@ final class CppLibrary extends OpenLibrary {
               framework.result().kind(),
               exposed.preamble(context.tests()::relativize),
               context.tests().relativize(context.root()) + "/",
-              missing);
+              missing,
+              stubs);
       this.frameworkMillis = framework.result().millis();
       DebugLog.log(
           "%s has %d operations from %d headers; it calls %s",
@@ -214,7 +217,14 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   Map<String, String> stubs() {
-    return main.isPresent() ? Map.of("main", Externals.MAIN) : Map.of();
+    Map<String, String> all = new TreeMap<>(suite.systemStubs().bySymbol());
+    main.ifPresent(_ -> all.put("main", Externals.MAIN));
+    return all;
+  }
+
+  @Override
+  boolean gainsStubs() {
+    return choices.surroundings.lacksAny(suite.systemStubs());
   }
 
   private void noteUncallable(CppInterface declared) {
@@ -317,7 +327,7 @@ final class CppLibrary extends OpenLibrary {
   @Override
   Optional<SuiteText> withoutStaleStubs(SuiteText committed) {
     return Optional.of(committed)
-        .filter(it -> it.support().map(Piece::text).anyMatch(suite::isStaleStub))
+        .filter(it -> gainsStubs() || it.support().map(Piece::text).anyMatch(suite::isStaleStub))
         .map(it -> it.map(piece -> LinkedCppSuite.isStub(piece.text()) ? "" : piece.text()));
   }
 
@@ -328,7 +338,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   List<String> meter() {
-    return program.meter(_ -> true);
+    return program.meter(_ -> false);
   }
 
   @Override
@@ -438,8 +448,8 @@ final class CppLibrary extends OpenLibrary {
   }
 
   @Override
-  Path engine() {
-    return program.engine(List.of(), toolchain);
+  Path engine() throws IOException {
+    return program.engine(suite.systemStubs(), toolchain);
   }
 
   List<SuiteBuild.Part> sources() {
@@ -519,14 +529,15 @@ final class CppLibrary extends OpenLibrary {
             Optional.empty(),
             suite.includes(),
             suite.project(),
-            suite.missing())
+            suite.missing(), suite.systemStubs())
         .text(api().cpp().orElseThrow(), sheet);
   }
 
   @Override
   SuiteCompiler plainCompiler() {
+    List<String> libraries = Stream.concat(Stream.of("-pthread"), suite.systemStubs().linkFlags().stream()).toList();
     return compiler(
-        build(suite.fileName(), List.of(projectFlag()), sources(), List.of("-pthread")), context.tests());
+        build(suite.fileName(), List.of(projectFlag()), sources(), libraries), context.tests());
   }
 
   @Override

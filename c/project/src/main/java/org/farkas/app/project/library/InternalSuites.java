@@ -231,7 +231,7 @@ final class InternalSuites {
                 library.choices.tolerated(),
                 stored.map(it -> it.build().framework()).or(library.choices::storedFramework),
                 _ -> true,
-                CppSurroundings.NONE),
+                CppSurroundings.of(stored, context).withoutMain()),
             texts,
             context);
     LibraryReport report =

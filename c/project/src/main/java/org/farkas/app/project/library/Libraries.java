@@ -460,7 +460,7 @@ cppChoices(stored, files),                                  texts,
   }
 
   private CppLibrary.Choices cppChoices(Optional<StoredLibrary> stored, Group files) {
-    CppSurroundings surroundings = CppSurroundings.of(stored);
+    CppSurroundings surroundings = CppSurroundings.of(stored, context);
     return new CppLibrary.Choices(
         Optional.of(CppHeaders.NONE).filter(_ -> files.isProgram),
         files.isProgram ? List.of() : fixturesIn(Language.CPP),

@@ -106,8 +106,13 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
     return Map.of();
   }
 
+  /** Whether its committed suite gets stubs without which the search has had to discard runs. */
+  boolean gainsStubs() {
+    return false;
+  }
+
   /**
-   * The text of a committed suite without its stubs, if one of them would hide the library's code.
+   * The text of a committed suite without its stubs, if one of them would hide the library's code, or if it gains some.
    */
   Optional<SuiteText> withoutStaleStubs(SuiteText committed) {
     return Optional.empty();

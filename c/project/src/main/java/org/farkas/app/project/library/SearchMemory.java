@@ -50,12 +50,13 @@ final class SearchMemory {
     return new ContentHash().add(text.replace("\r", "")).toString().substring(0, HASH_DIGITS);
   }
 
-  /** The user may have mended or tolerated a fault, or may give an unfinished search more time. */
+  /** The user may have mended or tolerated a fault, or may give an unfinished search more time. New stubs open further paths too. */
   boolean asksForSearch() {
     String earlier =
         ProjectFiles.text(
             library.context.layout().resolve(unfinishedFile()), StandardCharsets.UTF_8);
     return (earlier.matches("\\d{1,18}") && budgetMillis() > Long.parseLong(earlier))
+        || library.gainsStubs()
         || before.filter(it -> !it.tolerated().containsAll(tolerated())).isPresent()
         || blockers.entrySet().stream().anyMatch(it -> !hashOf(it.getKey()).equals(it.getValue()));
   }
