@@ -103,7 +103,8 @@ public record ApiOperation(
   /** Whether it runs a function of the library, which then needs tests. */
   public boolean isTested() {
     return purpose == Purpose.PROGRAM
-        || (purpose == Purpose.CALL && cpp.map(it -> it.kind() == CppInterface.Kind.FUNCTION).orElse(true));
+        || (purpose == Purpose.CALL
+            && cpp.map(it -> it.kind() == CppInterface.Kind.FUNCTION).orElse(true));
   }
 
   /** Whether it only stores values of the test, so that a check of them could not fail. */

@@ -19,7 +19,10 @@ public final class ProgramCall {
           Stream.concat(
                   IntStream.rangeClosed(1, ApiOperation.MAX_ELEMENTS).mapToObj(i -> "word" + i),
                   Stream.of(ApiOperation.INPUT))
-              .map(it -> plain(it, new CType.Pointer(CType.Int.CHAR, true, Long.BYTES), "const char *"))
+              .map(
+                  it ->
+                      plain(
+                          it, new CType.Pointer(CType.Int.CHAR, true, Long.BYTES), "const char *"))
               .toList(),
           plain("", CType.Int.INT, "int"),
           false,

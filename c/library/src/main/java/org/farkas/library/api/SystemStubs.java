@@ -1,9 +1,9 @@
 package org.farkas.library.api;
 
-import java.util.regex.Pattern;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -58,25 +58,27 @@ public final class SystemStubs {
     add("error", "getentropy");
     // The same in the standard library of C++, with the symbols of libstdc++.
     add("time_point", "_ZNSt6chrono3_V212system_clock3nowEv");
-    add("new_device", "_ZNSt13random_device7_M_initERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEE");
+    add(
+        "new_device",
+        "_ZNSt13random_device7_M_initERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEE");
     add("new_device", "_ZNSt13random_device7_M_initERKSs");
     add("draw", "_ZNSt13random_device9_M_getvalEv");
     add("zero", "_ZNSt13random_device7_M_finiEv");
   }
 
+  private static final Pattern OF_DATE_OR_CHANCE =
+      Pattern.compile(
+          "time|gettimeofday|clock(_gettime)?|tzset|(local|c)time(_r)?|mktime|timelocal"
+              + "|s?rand(om)?|[sl]rand48|arc4random(_buf)?|getrandom|getentropy|_Z.*");
+
   /**
-   * The functions for which a C++ suite has the same stubs. They also replace the suite's own calls
+   * The further functions for which a C++ suite has stubs. These also replace the suite's own calls
    * in a row, so those that it needs for files and processes are not among them.
    */
-  private static final Pattern OF_CPP =
+  private static final Pattern OF_ENVIRONMENT =
       Pattern.compile(
-          String.join(
-              "|",
-              "(secure_)?getenv|getlogin|getpw(uid|nam)|gete?[ug]id|isatty|setlocale",
-              "(__sysv_)?signal|sigaction",
-              "time|gettimeofday|clock(_gettime)?|u?sleep|tzset|(local|c)time(_r)?|mktime|timelocal",
-              "s?rand(om)?|[sl]rand48|arc4random(_buf)?|getrandom|getentropy",
-              "_Z.*"));
+          "(secure_)?getenv|getlogin|getpw(uid|nam)|gete?[ug]id|isatty|setlocale"
+              + "|(__sysv_)?signal|sigaction|u?sleep");
 
   private SystemStubs() {}
 
@@ -91,7 +93,13 @@ public final class SystemStubs {
   }
 
   public static Optional<String> ofCpp(String function) {
-    return of(function).filter(_ -> OF_CPP.matcher(function).matches());
+    return of(function)
+        .filter(_ -> isOfDateOrChance(function) || OF_ENVIRONMENT.matcher(function).matches());
+  }
+
+  /** Takes a function that has a stub. */
+  public static boolean isOfDateOrChance(String function) {
+    return OF_DATE_OR_CHANCE.matcher(function).matches();
   }
 
   public static boolean isStub(String function) {

@@ -72,10 +72,11 @@ public final class Externals {
   }
 
   /**
-   * What the search of a C++ library calls in place of some functions. No test may reach a
-   * function that needs a stub, unless it is among those of the suite.
+   * What the search of a C++ library calls in place of some functions. No test may reach a function
+   * that needs a stub, unless it is among those of the suite.
    */
-  public static Map<String, String> ofCpp(Set<String> externals, Set<String> undefined, Map<String, String> stubs) {
+  public static Map<String, String> ofCpp(
+      Set<String> externals, Set<String> undefined, Map<String, String> stubs) {
     Map<String, String> all = new TreeMap<>();
     for (String each : externals) {
       if (each.matches(HEAP)) {

@@ -203,8 +203,7 @@ public record LibraryObject(
       Path list = scratch.resolve(each.getKey().replaceAll("\\W", ""));
       flags.add(each.getKey() + Files.writeString(list, each.getValue()));
     }
-    flags.addAll(
-        List.of("-fdata-sections", "-ferror-limit=0", "-x", "c++"));
+    flags.addAll(List.of("-fdata-sections", "-ferror-limit=0", "-x", "c++"));
     return flags;
   }
 

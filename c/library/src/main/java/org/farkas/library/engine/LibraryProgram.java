@@ -1,6 +1,5 @@
 package org.farkas.library.engine;
 
-import org.farkas.library.text.CppStubs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.library.api.SystemStubs;
+import org.farkas.library.text.CppStubs;
 import org.farkas.library.text.SupportText;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.SuiteBuild;
@@ -138,7 +138,11 @@ public final class LibraryProgram {
     // By this handle, exit_handlers.c tells the static objects of the two copies apart.
     Stream<String> handle = Stream.of("__dso_handle").filter(_ -> cpp);
     change(
-        copy, "--redefine-syms=", Stream.concat(symbols.stream(), handle).distinct().map(it -> it + " " + SupportText.MUTATED + it));
+        copy,
+        "--redefine-syms=",
+        Stream.concat(symbols.stream(), handle)
+            .distinct()
+            .map(it -> it + " " + SupportText.MUTATED + it));
     mutated = List.of(copy.toString());
   }
 
@@ -168,7 +172,9 @@ public final class LibraryProgram {
     boolean runsMain = objects.stream().anyMatch(it -> it.symbols().needed().contains("main"));
     List<String> all =
         new ArrayList<>(
-            List.of(EngineRuntime.object(mainFile, cpp, runsMain, scratch).toString(), joined.toString()));
+            List.of(
+                EngineRuntime.object(mainFile, cpp, runsMain, scratch).toString(),
+                joined.toString()));
     if (cpp) {
       all.add("-Wl,--allow-multiple-definition"); // a suite includes fixtures, as the thunks do
     }
@@ -266,10 +272,11 @@ public final class LibraryProgram {
     return engine(objects, stubs.bySymbol()::containsValue, toolchain);
   }
 
-  private Path engine(List<Path> thunks, Predicate<String> hasStub, BuildToolchain toolchain) {
+  private Path engine(List<Path> generated, Predicate<String> hasStub, BuildToolchain toolchain) {
     List<String> inputs = inputs("engine", hasStub);
+    // In C++, the initialiser of the stubs runs between those of the two copies.
+    inputs.addAll(cpp ? inputs.size() : 0, generated.stream().map(Path::toString).toList());
     inputs.addAll(mutated);
-    inputs.addAll(0, thunks.stream().map(Path::toString).toList());
     // The search restores the data of shared libraries, which includes the links between them.
     inputs.add("-Wl,-z,now");
     return link(inputs, scratch.resolve("program"), toolchain);

@@ -34,7 +34,13 @@ final class CppStatements extends Statements {
     if (operation.purpose() == ApiOperation.Purpose.PROGRAM) {
       return program(
           operation.parameters().stream()
-              .map(it -> argument(it, step.arguments().getOrDefault(it.name(), new ScenarioValue.Null()), call).text())
+              .map(
+                  it ->
+                      argument(
+                              it,
+                              step.arguments().getOrDefault(it.name(), new ScenarioValue.Null()),
+                              call)
+                          .text())
               .toList(),
           "nullptr");
     }

@@ -84,9 +84,10 @@ public record LinkedCppSuite(
   }
 
   public List<String> libraries() {
-    List<String> ofFramework = catchStyle()
-        .map(it -> it.libraries(false))
-        .orElse(framework.isEmpty() ? List.of("-pthread") : CppProgram.GOOGLE_TEST);
+    List<String> ofFramework =
+        catchStyle()
+            .map(it -> it.libraries(false))
+            .orElse(framework.isEmpty() ? List.of("-pthread") : CppProgram.GOOGLE_TEST);
     return Stream.concat(ofFramework.stream(), systemStubs.linkFlags().stream()).toList();
   }
 
@@ -111,9 +112,11 @@ public record LinkedCppSuite(
   private String stubs() {
     List<String> all = List.copyOf(missing);
     return all.stream()
-        .map(it -> stub(it, all.indexOf(it) + 1))
-        .collect(
-            Collectors.joining("", all.isEmpty() ? "" : BEFORE_STUBS, all.isEmpty() ? "" : "\n")) + systemStubs.forSuite();
+            .map(it -> stub(it, all.indexOf(it) + 1))
+            .collect(
+                Collectors.joining(
+                    "", all.isEmpty() ? "" : BEFORE_STUBS, all.isEmpty() ? "" : "\n"))
+        + systemStubs.forSuite();
   }
 
   private static String stub(String symbol, int number) {
@@ -153,7 +156,9 @@ public record LinkedCppSuite(
             cpp,
             sheet,
             project,
-            "farkas_calls();" + (missing.isEmpty() ? "" : " farkas_runs_rows = true;") + systemStubs.start(),
+            "farkas_calls();"
+                + (missing.isEmpty() ? "" : " farkas_runs_rows = true;")
+                + systemStubs.start(),
             comparison());
     boolean forks = tests.stream().anyMatch(Body::alone);
     String bodies = tests.stream().map(this::test).collect(Collectors.joining("\n"));
@@ -236,7 +241,10 @@ public record LinkedCppSuite(
                 .formatted(Confinement.command(false), command.replace("*/", "*''/"), unit));
     out.append(includes).append(PROCESSES).append('\n').append(stubs()).append(support);
     runs.forEach(
-        it -> out.append("static void finding_%s() {%s\n%s}\n\n".formatted(it.id, systemStubs.start(), it.statements)));
+        it ->
+            out.append(
+                "static void finding_%s() {%s\n%s}\n\n"
+                    .formatted(it.id, systemStubs.start(), it.statements)));
     out.append(CppSuite.resource("findings.cpp")).append("\nint main() {\n");
     for (int i = 0; i < runs.size(); i++) {
       out.append(

@@ -19,6 +19,7 @@ extern const thunk farkas_mutated_farkas_thunks[] __attribute__((weak));
 extern byte __start_farkas_named[] __attribute__((weak));
 extern byte __stop_farkas_named[] __attribute__((weak));
 void *__cxa_get_globals(void);
+void farkas_reset_stubs(void) __attribute__((weak));
 
 /* These times of the clock are in nanoseconds. */
 #define CLOCK_START 90000000000
@@ -109,6 +110,9 @@ void reset_language(void) {
   *farkas_log = 0;
   reset_threads();
   reset_exit_handlers();
+  if (farkas_reset_stubs) {
+    farkas_reset_stubs();
+  }
   steady_clock.step = -1;
   steady_clock.nanoseconds = CLOCK_START;
 }

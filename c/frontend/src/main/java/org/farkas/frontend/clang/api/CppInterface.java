@@ -1,8 +1,7 @@
 package org.farkas.frontend.clang.api;
 
-import java.util.stream.Stream;
-import java.util.LinkedHashMap;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
@@ -33,7 +33,8 @@ public record CppInterface(
     Set<String> offered) {
   /** That of a program without public headers. */
   public static final CppInterface EMPTY =
-      new CppInterface(List.of(), new LinkedHashMap<>(), new LinkedHashMap<>(), List.of(), Set.of(), Set.of());
+      new CppInterface(
+          List.of(), new LinkedHashMap<>(), new LinkedHashMap<>(), List.of(), Set.of(), Set.of());
 
   /** How a value gets into or out of a call. */
   public enum Passing {

@@ -1,12 +1,12 @@
 package org.farkas.app.project.library;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +34,8 @@ record CppFindings(CppLibrary library) {
 
   /** Its text, with one byte in each char. */
   String print(SequencedMap<String, LibraryCalls> tests) {
-    boolean opensFiles = library.main.isPresent() || library.externals.stream().anyMatch(Externals::opensFiles);
+    boolean opensFiles =
+        library.main.isPresent() || library.externals.stream().anyMatch(Externals::opensFiles);
     List<LinkedCppSuite.Body> bodies =
         tests.entrySet().stream()
             .map(
@@ -72,7 +73,10 @@ record CppFindings(CppLibrary library) {
 
   private static String compilation(List<String> flags, List<String> inputs, String output) {
     return Stream.of(
-            List.of("c++", "-g", "-w", "-fsanitize=address,undefined"), flags, inputs, List.of("-o", output))
+            List.of("c++", "-g", "-w", "-fsanitize=address,undefined"),
+            flags,
+            inputs,
+            List.of("-o", output))
         .flatMap(List::stream)
         .map(Shell::word)
         .collect(Collectors.joining(" "));
@@ -93,7 +97,10 @@ record CppFindings(CppLibrary library) {
         .program()
         .link(
             LibraryObject.compile(file, flags, file.resolveSibling("calls.o")).object(),
-            Stream.concat(library.program().meter(_ -> true).stream(), library.suite.systemStubs().linkFlags().stream()).toList(),
+            Stream.concat(
+                    library.program().meter(_ -> true).stream(),
+                    library.suite.systemStubs().linkFlags().stream())
+                .toList(),
             library.toolchain);
   }
 }

@@ -101,7 +101,8 @@ record CppHeaders(List<Path> headers, List<Path> included, List<Path> sources) {
   record Read(CppHeaders exposed, CppInterface declared) {}
 
   /** Leaves out the headers that do not compile after the others. A program needs none. */
-  Read read(List<String> flags, ParsedHeaders.Callers callers, boolean isProgram, LibraryContext context)
+  Read read(
+      List<String> flags, ParsedHeaders.Callers callers, boolean isProgram, LibraryContext context)
       throws IOException {
     List<Path> left = new ArrayList<>(headers);
     Map<Path, String> faulty = new TreeMap<>();

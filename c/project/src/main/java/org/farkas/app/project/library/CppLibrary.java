@@ -1,7 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.library.text.CppStubs;
-import org.farkas.library.api.ProgramCall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +32,7 @@ import org.farkas.frontend.clang.api.ParsedHeaders;
 import org.farkas.job.Suggestions;
 import org.farkas.library.api.CppCallOrders;
 import org.farkas.library.api.LibraryApi;
+import org.farkas.library.api.ProgramCall;
 import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.FaultSite;
@@ -42,6 +41,7 @@ import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.engine.ThunkObject;
+import org.farkas.library.text.CppStubs;
 import org.farkas.library.text.CppSupport;
 import org.farkas.library.text.InstalledText;
 import org.farkas.library.text.LibraryCalls;
@@ -116,7 +116,8 @@ final class CppLibrary extends OpenLibrary {
     super(unit, own, choices.tolerated, context);
     this.choices = choices;
     long startMillis = context.whole().nowMillis();
-    this.main = choices.surroundings.runsMain() ? TestedMain.in(own, unit, context) : Optional.empty();
+    this.main =
+        choices.surroundings.runsMain() ? TestedMain.in(own, unit, context) : Optional.empty();
     choices.surroundings.linked().forEach(it -> files.add(it.withoutMarks()));
     List<Path> ofFixtures = choices.fixtures.stream().map(LibraryOptions.Fixture::file).toList();
     CppHeaders chosen =
@@ -145,7 +146,10 @@ final class CppLibrary extends OpenLibrary {
         Background<Framework> framework =
             Background.start("framework", () -> framework(choices.storedFramework));
         PlainObjects plain =
-            compile(build(unit + ".cpp", List.of(), sources(), List.of()), plainSources(), beside.path())) {
+            compile(
+                build(unit + ".cpp", List.of(), sources(), List.of()),
+                plainSources(),
+                beside.path())) {
       this.thunks =
           ThunkObject.compile(
               withMain(declared.without(restricted(declared, choices.wanted))),
@@ -496,7 +500,8 @@ final class CppLibrary extends OpenLibrary {
     return forTests(suiteFlags(own.getFirst()));
   }
 
-  private SuiteBuild build(String file, List<String> more, List<SuiteBuild.Part> sources, List<String> libraries) {
+  private SuiteBuild build(
+      String file, List<String> more, List<SuiteBuild.Part> sources, List<String> libraries) {
     return SuiteBuild.ofCpp(
             file,
             Stream.concat(flagsOfSuite().stream(), more.stream()).toList(),
@@ -529,13 +534,15 @@ final class CppLibrary extends OpenLibrary {
             Optional.empty(),
             suite.includes(),
             suite.project(),
-            suite.missing(), suite.systemStubs())
+            suite.missing(),
+            suite.systemStubs())
         .text(api().cpp().orElseThrow(), sheet);
   }
 
   @Override
   SuiteCompiler plainCompiler() {
-    List<String> libraries = Stream.concat(Stream.of("-pthread"), suite.systemStubs().linkFlags().stream()).toList();
+    List<String> libraries =
+        Stream.concat(Stream.of("-pthread"), suite.systemStubs().linkFlags().stream()).toList();
     return compiler(
         build(suite.fileName(), List.of(projectFlag()), sources(), libraries), context.tests());
   }

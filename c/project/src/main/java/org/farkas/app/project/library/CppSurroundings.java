@@ -27,13 +27,18 @@ record CppSurroundings(
     boolean runsMain,
     boolean isBesideLibraries,
     List<LibraryFile> linked) {
-  static final CppSurroundings NONE = new CppSurroundings(Optional.empty(), false, false, false, List.of());
+  static final CppSurroundings NONE =
+      new CppSurroundings(Optional.empty(), false, false, false, List.of());
 
   /** A committed suite that does not run the program stays so. A check adds no stubs. */
   static CppSurroundings of(Optional<StoredLibrary> stored, LibraryContext context) {
     Optional<Map<String, String>> stubs = stored.map(it -> it.terms().stubs());
     return new CppSurroundings(
-        stubs, context.options().writesSuites(), stubs.map(it -> it.containsKey("main")).orElse(true), false, List.of());
+        stubs,
+        context.options().writesSuites(),
+        stubs.map(it -> it.containsKey("main")).orElse(true),
+        false,
+        List.of());
   }
 
   CppSurroundings beside(List<LibraryFile> libraries) {
@@ -56,6 +61,8 @@ record CppSurroundings(
 
   /** Whether there is a committed suite, and it lacks one of some stubs. */
   boolean lacksAny(CppStubs stubs) {
-    return committedStubs.filter(it -> !it.keySet().containsAll(stubs.bySymbol().keySet())).isPresent();
+    return committedStubs
+        .filter(it -> !it.keySet().containsAll(stubs.bySymbol().keySet()))
+        .isPresent();
   }
 }

@@ -85,7 +85,9 @@ final class InternalSuites {
    * internal, or if the builds would take much of its own time.
    */
   static long reserveMillis(OpenLibrary library, Budget time) {
-    if (!(library instanceof CppLibrary cpp) || !library.context.hasDeadline() || !mayHaveAny(cpp)) {
+    if (!(library instanceof CppLibrary cpp)
+        || !library.context.hasDeadline()
+        || !mayHaveAny(cpp)) {
       return 0;
     }
     Predicate<String> isInternal = isInternal(cpp);

@@ -1,7 +1,7 @@
 package org.farkas.app.project.library;
 
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -295,7 +295,9 @@ public final class Libraries {
       int firstSlot,
       ProjectTexts texts) {
     List<ModuleSource> sources = context.programs(language, sourcesOfLibraries);
-    boolean hasSuite = unjudged.stream().anyMatch(it -> it.language() == language && it.unit().contains(OF_PROGRAM));
+    boolean hasSuite =
+        unjudged.stream()
+            .anyMatch(it -> it.language() == language && it.unit().contains(OF_PROGRAM));
     if (sources.isEmpty() || !(addsLanguages || hasSuite)) {
       return;
     }
@@ -395,11 +397,7 @@ public final class Libraries {
                           it.getFirst().language() == Language.C
                               ? new CLibrary(
                                   unit, it, choices(stored, files.linked), texts, context)
-                              : new CppLibrary(
-                                  unit,
-                                  it,
-cppChoices(stored, files),                                  texts,
-                                  context),
+                              : new CppLibrary(unit, it, cppChoices(stored, files), texts, context),
                       group);
               if (stored.isPresent() || isWorthSearching(library)) {
                 LibraryRun run = context.run(it -> new LibraryRun(it, stored, part), library);

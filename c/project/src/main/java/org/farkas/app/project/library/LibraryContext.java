@@ -113,7 +113,10 @@ public record LibraryContext(
             .filter(it -> sources.targets.apply(it).kind() == BuildTarget.Kind.PROGRAM)
             .toList();
     Set<BuildTarget> wanted =
-        all.stream().filter(it -> isMeasured(it) && Language.of(it.file()) == language).map(sources.targets).collect(Collectors.toSet());
+        all.stream()
+            .filter(it -> isMeasured(it) && Language.of(it.file()) == language)
+            .map(sources.targets)
+            .collect(Collectors.toSet());
     return all.stream().filter(it -> wanted.contains(sources.targets.apply(it))).toList();
   }
 

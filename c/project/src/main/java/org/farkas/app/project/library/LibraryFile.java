@@ -1,6 +1,5 @@
 package org.farkas.app.project.library;
 
-import org.farkas.library.engine.Externals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -16,6 +15,7 @@ import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.frontend.clang.text.LineMarkers;
+import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.replay.run.SymbolTable;
 import org.farkas.source.language.Language;
@@ -116,6 +116,7 @@ record LibraryFile(
   }
 
   boolean hasMain() {
-    return symbols().strong().stream().anyMatch(it -> it.equals("main") || it.equals(Externals.MAIN));
+    return symbols().strong().stream()
+        .anyMatch(it -> it.equals("main") || it.equals(Externals.MAIN));
   }
 }

@@ -80,7 +80,8 @@ record LibraryVersions(OpenLibrary old, OpenLibrary current, ProjectTexts texts)
   }
 
   private static CppLibrary.Choices choices(Predicate<CppInterface.Call> wanted) {
-    return new CppLibrary.Choices(Optional.empty(), List.of(), List.of(), PLAIN, wanted, CppSurroundings.NONE);
+    return new CppLibrary.Choices(
+        Optional.empty(), List.of(), List.of(), PLAIN, wanted, CppSurroundings.NONE);
   }
 
   /** The outside functions that only one version calls. Their stubs would invent a difference. */

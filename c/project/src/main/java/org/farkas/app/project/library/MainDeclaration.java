@@ -20,7 +20,10 @@ final class MainDeclaration {
   /** Takes the preprocessed text of the file. Empty if it has no such function at file scope. */
   static Optional<String> of(String text) {
     List<String> tokens =
-        CLexer.tokens(text).stream().filter(it -> it.directive() < 0).map(CLexer.Token::text).toList();
+        CLexer.tokens(text).stream()
+            .filter(it -> it.directive() < 0)
+            .map(CLexer.Token::text)
+            .toList();
     int depth = 0;
     for (int i = 1; i + 1 < tokens.size(); i++) {
       depth += nesting(tokens.get(i - 1));

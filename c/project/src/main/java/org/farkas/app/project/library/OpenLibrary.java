@@ -112,7 +112,8 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
   }
 
   /**
-   * The text of a committed suite without its stubs, if one of them would hide the library's code, or if it gains some.
+   * The text of a committed suite without its stubs, if one of them would hide the library's code,
+   * or if it gains some.
    */
   Optional<SuiteText> withoutStaleStubs(SuiteText committed) {
     return Optional.empty();

@@ -50,7 +50,10 @@ final class SearchMemory {
     return new ContentHash().add(text.replace("\r", "")).toString().substring(0, HASH_DIGITS);
   }
 
-  /** The user may have mended or tolerated a fault, or may give an unfinished search more time. New stubs open further paths too. */
+  /**
+   * The user may have mended or tolerated a fault, or may give an unfinished search more time. New
+   * stubs open further paths too.
+   */
   boolean asksForSearch() {
     String earlier =
         ProjectFiles.text(

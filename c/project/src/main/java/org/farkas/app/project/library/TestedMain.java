@@ -32,7 +32,8 @@ record TestedMain(LibraryFile file, OutputFile header, Path copy) {
         OutputFile header =
             Draft.file(
                 "stubs_" + unit + ".h",
-                "/* Compile the file that has main() with -include and this header. Written by Farkas. */\n"
+                "/* Compile the file that has main() with -include and this header. Written by"
+                    + " Farkas. */\n"
                     + declaration.get());
         Path copy = Files.write(context.newFolder().resolve(Draft.name(header)), header.content());
         return Optional.of(new TestedMain(each, header, copy));
@@ -52,7 +53,8 @@ record TestedMain(LibraryFile file, OutputFile header, Path copy) {
         ? new SuiteBuild.Part(
             part.source(),
             Stream.concat(
-                    part.flags().stream().map(it -> it.equals(copy.toString()) ? Draft.name(header) : it),
+                    part.flags().stream()
+                        .map(it -> it.equals(copy.toString()) ? Draft.name(header) : it),
                     Stream.of("-I."))
                 .toList())
         : part;
