@@ -18,12 +18,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record CppStubs(Map<String, String> bySymbol) {
-  private static final String WRAPPER =
-      """
-      extern "C" long __real_%1$s(long, long, long);
-      extern "C" long __wrap_%1$s(long a, long b, long c) { return farkas_stub_or_real(%3$s, %2$s, __real_%1$s, a, b, c); }
-      """;
-
   public CppStubs {
     bySymbol = new TreeMap<>(bySymbol);
   }
@@ -68,8 +62,16 @@ public record CppStubs(Map<String, String> bySymbol) {
         + CppSupport.part("stubs").replace("RESETS", resets())
         + (actsEarly() ? CppSupport.part("early_stubs") : "")
         + bySymbol.entrySet().stream()
-            .map(it -> WRAPPER.formatted(it.getKey(), it.getValue(), condition(it.getKey())))
+            .map(it -> wrapper(it.getKey(), it.getValue()))
             .collect(Collectors.joining("", "", "\n"));
+  }
+
+  private static String wrapper(String symbol, String stub) {
+    return """
+    extern "C" long __real_%1$s(long, long, long);
+    extern "C" long __wrap_%1$s(long a, long b, long c) { return farkas_stub_or_real(%3$s, %2$s, __real_%1$s, a, b, c); }
+    """
+        .formatted(symbol, stub, condition(symbol));
   }
 
   /** A framework reads its own variables of the environment before {@code main}. */
