@@ -7,13 +7,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.farkas.base.SourceSpan;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.PoolType;
 import org.farkas.library.text.RowPrinter;
+import org.farkas.rows.EarlyTrial;
 import org.farkas.rows.RowFinder;
+import org.farkas.rows.Step;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
@@ -109,6 +112,20 @@ public final class LibrarySearch {
           rule);
     }
 
+    /** Those of a short search beside a compiler. */
+    public Limits beside(long millis) {
+      return new Limits(
+          seed,
+          Math.max(1, workers - 1),
+          counted,
+          millis,
+          millis,
+          0,
+          0,
+          Allowance.UNLIMITED,
+          Yield.IGNORED);
+    }
+
     /** The share of their times that the later phases keep if the trial gets so many rows. */
     double shareFor(long rows, long usedMillis) {
       long usable =
@@ -145,6 +162,7 @@ public final class LibrarySearch {
    * @param favoured whether scenarios that call a function get more work
    * @param mayBeInView whether views may call a function
    * @param seeds may lack arguments, and the calls that make their objects
+   * @param corpus what an earlier search with the same operations has found
    */
   public record Request(
       Limits limits,
@@ -156,6 +174,7 @@ public final class LibrarySearch {
       Predicate<String> mayBeInView,
       Material material,
       List<Scenario> seeds,
+      List<List<Step>> corpus,
       Surroundings surroundings,
       boolean compares) {
     public Request with(Limits other) {
@@ -169,6 +188,7 @@ public final class LibrarySearch {
           mayBeInView,
           material,
           seeds,
+          corpus,
           surroundings,
           compares);
     }
@@ -185,6 +205,7 @@ public final class LibrarySearch {
           functions.negate(),
           material,
           seeds,
+          corpus,
           surroundings,
           compares);
     }
@@ -201,6 +222,7 @@ public final class LibrarySearch {
           mayBeInView,
           material,
           seeds,
+          corpus,
           surroundings,
           true);
     }
@@ -229,10 +251,25 @@ public final class LibrarySearch {
       List<Loss> losses,
       boolean unfinished) {}
 
+  /** Only searches, again and again until some work is done. Returns its corpus. */
+  public static List<List<Step>> explore(
+      Path engine, LibraryApi api, Request request, BooleanSupplier isDone) throws IOException {
+    try (EngineProcess process = new EngineProcess(engine, EngineInput.of(api, request))) {
+      return new SearchSession(engine, process, api, request).explore(isDone);
+    }
+  }
+
   /** Runs a program of {@link LibraryProgram#engine}. */
   public static Result run(Path engine, LibraryApi api, Request request) throws IOException {
+    return run(engine, api, request, _ -> EarlyTrial.NONE);
+  }
+
+  /** The same with a trial of the first rows. */
+  public static Result run(
+      Path engine, LibraryApi api, Request request, Function<RowPrinter.Source, EarlyTrial> trials)
+      throws IOException {
     try (EngineProcess process = new EngineProcess(engine, EngineInput.of(api, request))) {
-      return new SearchSession(engine, process, api, request).run();
+      return new SearchSession(engine, process, api, request).run(trials);
     }
   }
 }

@@ -215,6 +215,11 @@ public record LinkedCppSuite(
                 "\n  std::printf(\"1..%d\\n\", count);\n  return failed == 0 ? 0 : 1;\n}\n"));
   }
 
+  /** The function that {@link #findings} has for a body. */
+  public static String nameOfFinding(String id) {
+    return "finding_" + id;
+  }
+
   /**
    * A program that runs each body in a process, and expects nothing.
    *
@@ -243,13 +248,13 @@ public record LinkedCppSuite(
     runs.forEach(
         it ->
             out.append(
-                "static void finding_%s() {%s\n%s}\n\n"
-                    .formatted(it.id, systemStubs.start(), it.statements)));
+                "static void %s() {%s\n%s}\n\n"
+                    .formatted(nameOfFinding(it.id), systemStubs.start(), it.statements)));
     out.append(CppSuite.resource("findings.cpp")).append("\nint main() {\n");
     for (int i = 0; i < runs.size(); i++) {
       out.append(
-          "  farkas_show_finding(%d, \"finding_%2$s\", finding_%2$s);\n"
-              .formatted(i + 1, runs.get(i).id));
+          "  farkas_show_finding(%d, \"%2$s\", %2$s);\n"
+              .formatted(i + 1, nameOfFinding(runs.get(i).id)));
     }
     return out + "}\n";
   }

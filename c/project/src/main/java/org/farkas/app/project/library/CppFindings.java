@@ -35,7 +35,8 @@ record CppFindings(CppLibrary library) {
   /** Its text, with one byte in each char. */
   String print(SequencedMap<String, LibraryCalls> tests) {
     boolean opensFiles =
-        library.main.isPresent() || library.externals.stream().anyMatch(Externals::opensFiles);
+        library.main.isPresent()
+            || library.linked().externals().stream().anyMatch(Externals::opensFiles);
     List<LinkedCppSuite.Body> bodies =
         tests.entrySet().stream()
             .map(
@@ -47,7 +48,7 @@ record CppFindings(CppLibrary library) {
                         true))
             .toList();
     return LibraryCalls.asBytes(
-        library.suite.findings(library.api().cpp().orElseThrow(), bodies, command()));
+        library.linked().suite().findings(library.api().cpp().orElseThrow(), bodies, command()));
   }
 
   /** How the user builds it. The file with a program's {@code main} needs its own flags. */
@@ -65,8 +66,8 @@ record CppFindings(CppLibrary library) {
       }
     }
     inputs.add(Confinement.OBJECT);
-    inputs.addAll(library.installed);
-    inputs.addAll(library.suite.systemStubs().linkFlags());
+    inputs.addAll(library.linked().installed());
+    inputs.addAll(library.linked().suite().systemStubs().linkFlags());
     commands.add(compilation(library.flagsOfSuite(), inputs, program));
     return String.join(" && ", commands);
   }
@@ -99,7 +100,7 @@ record CppFindings(CppLibrary library) {
             LibraryObject.compile(file, flags, file.resolveSibling("calls.o")).object(),
             Stream.concat(
                     library.program().meter(_ -> true).stream(),
-                    library.suite.systemStubs().linkFlags().stream())
+                    library.linked().suite().systemStubs().linkFlags().stream())
                 .toList(),
             library.toolchain);
   }

@@ -5,8 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -29,6 +31,7 @@ import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.frontend.clang.api.ParsedHeaders;
+import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Suggestions;
 import org.farkas.library.api.CppCallOrders;
 import org.farkas.library.api.LibraryApi;
@@ -53,12 +56,13 @@ import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A C++ library. Its suite links the unchanged sources. */
 @NullMarked
 final class CppLibrary extends OpenLibrary {
   /** So many tests take as long to compile as the header of their framework. */
-  private static final long TESTS_PER_FRAMEWORK = 150;
+  private static final long TESTS_PER_FRAMEWORK = 200;
 
   /** For a framework that this run has not compiled. */
   private static final long FRAMEWORK_MILLIS = 3_500;
@@ -68,19 +72,32 @@ final class CppLibrary extends OpenLibrary {
   final Optional<TestedMain> main;
   private final UsageExamples examples;
   private final ThunkObject thunks;
-  private final LibraryProgram program;
-  private final LibraryProgram measured;
+  private final Optional<ArrivingFiles> late;
+
+  /** Compiles the late files for the trial. */
+  private final Optional<PlainObjects> latePlain;
+
   private final List<String> meterFlags;
   private final Map<String, String> uncallable = new TreeMap<>();
-  final LinkedCppSuite suite;
-  private final List<String> plainObjects;
+  private final Map<SuiteBuild.Part, String> plainObjects = new HashMap<>();
   private final MarkedHeaders markedHeaders;
-  private final long frameworkMillis;
+  private final Framework framework;
   private final long openingMillis;
-  final Set<String> externals;
+  private Linked linked;
+  private @Nullable LibraryVariation variation;
 
-  /** The flags for the shared libraries of this machine that it calls. */
-  final List<String> installed = new ArrayList<>();
+  /**
+   * The files that it has so far, as one program.
+   *
+   * @param measured what the instrumented suite is linked with
+   * @param installed the flags for the shared libraries of this machine that it calls
+   */
+  record Linked(
+      LibraryProgram program,
+      LibraryProgram measured,
+      Set<String> externals,
+      List<String> installed,
+      LinkedCppSuite suite) {}
 
   /** A framework, and how long its header takes to compile. */
   private record Framework(Optional<TestFramework> kind, long millis) {}
@@ -105,30 +122,41 @@ final class CppLibrary extends OpenLibrary {
    * sources for the trial.
    *
    * @param own the first is a C++ file
+   * @param late has its other files, which {@link #complete} adds
    */
   CppLibrary(
       String unit,
       List<LibraryFile> own,
+      Optional<ArrivingFiles> late,
       Choices choices,
       ProjectTexts texts,
       LibraryContext context)
       throws IOException {
     super(unit, own, choices.tolerated, context);
     this.choices = choices;
+    this.late = late;
     long startMillis = context.whole().nowMillis();
     this.main =
         choices.surroundings.runsMain() ? TestedMain.in(own, unit, context) : Optional.empty();
     choices.surroundings.linked().forEach(it -> files.add(it.withoutMarks()));
+    List<LateBatch> coming = context.map(lateBatches(), it -> LateBatch.of(it, context));
+    this.latePlain =
+        late.map(
+            it ->
+                it.closing(
+                    compilePlain(
+                        plainSources(coming),
+                        it.closing(ScratchFolder.createIn(context.layout().resolve(""))))));
     List<Path> ofFixtures = choices.fixtures.stream().map(LibraryOptions.Fixture::file).toList();
     CppHeaders chosen =
         choices.headers.isPresent()
             ? choices.headers.get()
-            : CppHeaders.of(own, ofFixtures, flagsOfCalls(), texts, context);
+            : CppHeaders.of(own, coming, ofFixtures, flagsOfCalls(), texts, context);
     CppHeaders.Read read;
     // Most often all headers compile, so their decisions are read beside their calls.
     try (Background<MarkedHeaders> ahead =
         Background.start("headers", () -> context.run(this::readHeaders, chosen))) {
-      read = chosen.read(flagsOfCalls(), callers(texts), main.isPresent(), context);
+      read = chosen.read(flagsOfCalls(), callers(texts, chosen), main.isPresent(), context);
       this.exposed = read.exposed();
       this.markedHeaders = exposed.equals(chosen) ? ahead.result() : readHeaders(exposed);
     }
@@ -143,18 +171,17 @@ final class CppLibrary extends OpenLibrary {
             declared.constants().keySet());
     texts.callers().forEach(examples::read);
     try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
-        Background<Framework> framework =
+        Background<Framework> found =
             Background.start("framework", () -> framework(choices.storedFramework));
-        PlainObjects plain =
-            compile(
-                build(unit + ".cpp", List.of(), sources(), List.of()),
-                plainSources(),
-                beside.path())) {
+        PlainObjects plain = compilePlain(plainSources(), beside)) {
       this.thunks =
           ThunkObject.compile(
               withMain(declared.without(restricted(declared, choices.wanted))),
               examples,
-              markedHeaders.forThunks(LibraryFile.endSlot(files), flagsOfCalls()),
+              markedHeaders.forThunks(
+                  late.map(it -> it.slots)
+                      .orElseGet(() -> new SlotRanges(LibraryFile.endSlot(files))),
+                  flagsOfCalls()),
               context.newFolder());
       noteUncallable(declared);
       if (!thunks.lostFunctions().isEmpty() && !isInternal()) {
@@ -164,50 +191,108 @@ final class CppLibrary extends OpenLibrary {
                 "warning: test_%s makes no call of %s, because the calls that Farkas chose do not compile; --verbose shows why"
                     .formatted(unit, Suggestions.listing(thunks.lostFunctions())));
       }
-      List<LibraryObject> objects =
-          Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
-              .toList();
-      this.externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
-      Set<String> undefined = undefined(externals);
-      if (!undefined.isEmpty() && installed.addAll(InstalledLibraries.flagsFor(undefined))) {
-        undefined = undefined(undefined);
-      }
-
-      CppStubs stubs = choices.surroundings.stubsFor(externals);
-      Map<String, String> replacements = Externals.ofCpp(externals, undefined, stubs.bySymbol());
-      this.program =
-          new LibraryProgram(objects, replacements, Language.CPP, linkFlags(), context.newFolder());
-      // The variables of the sources must exist once, so the suite's own marked copy replaces the
-      // thunks.
-      this.measured =
-          isInternal() ? program.without(thunks.object(), context.newFolder()) : program;
       this.meterFlags = markedHeaders.flagsForMeter(thunks, flagsOfCalls(), context.newFolder());
-      // Stored suites number the stubs for their sources first.
-      List<String> missing =
-          undefined.stream()
-              .sorted(
-                  Comparator.comparing(
-                          (String it) ->
-                              files.stream()
-                                  .noneMatch(file -> file.symbols().needed().contains(it)))
-                      .thenComparing(it -> it))
-              .toList();
-      this.suite =
-          new LinkedCppSuite(
-              unit,
-              isInternal(),
-              framework.result().kind(),
-              exposed.preamble(context.tests()::relativize),
-              context.tests().relativize(context.root()) + "/",
-              missing,
-              stubs);
-      this.frameworkMillis = framework.result().millis();
-      DebugLog.log(
-          "%s has %d operations from %d headers; it calls %s",
-          unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
+      this.framework = found.result();
       this.openingMillis = context.whole().nowMillis() - startMillis;
-      this.plainObjects = plain.of(sources());
+      late.ifPresent(it -> add(it.take()));
+      this.linked = link();
+      keep(plain);
     }
+  }
+
+  private List<List<ModuleSource>> lateBatches() {
+    return late.map(ArrivingFiles::pending).orElse(List.of());
+  }
+
+  /** Returns whether a file has joined. */
+  private boolean add(List<LibraryFile> arrived) {
+    List<LibraryFile> joining = LibraryGroups.joining(arrived, own);
+    own.addAll(joining);
+    joining.stream()
+        .filter(it -> !exposed.has(context.root().resolve(it.source().file())))
+        .forEach(files::add);
+    joining.forEach(it -> DebugLog.log("%s joins %s", LibraryCompiler.names(it.sources()), unit));
+    return !joining.isEmpty();
+  }
+
+  private void keep(PlainObjects plain) {
+    plainObjects.putAll(plain.finished(sources()));
+  }
+
+  /** Whether it has all its files, and their objects for the trial. */
+  boolean isComplete() {
+    return lateBatches().isEmpty() && plainObjects.keySet().containsAll(sources());
+  }
+
+  /** Waits for its late files, and links them too. */
+  void complete() throws IOException {
+    if (add(late.map(ArrivingFiles::rest).orElse(List.of()))) {
+      linked = link();
+    }
+    latePlain.ifPresent(this::keep);
+    // A file that turns out to have a main function needs other flags.
+    List<PlainObjects.Source> missing =
+        plainSources().stream().filter(it -> !plainObjects.containsKey(it.part())).toList();
+    try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
+        PlainObjects plain = compilePlain(missing, beside)) {
+      keep(plain);
+    }
+  }
+
+  private PlainObjects compilePlain(List<PlainObjects.Source> sources, ScratchFolder beside) {
+    return compile(
+        SuiteBuild.ofCpp(unit + ".cpp", flagsOfSuite(), sources(), List.of(), false)
+            .with(toolchain),
+        sources,
+        beside.path());
+  }
+
+  private Linked link() throws IOException {
+    List<LibraryObject> objects =
+        Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
+            .toList();
+    Set<String> externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
+    List<String> installed = new ArrayList<>();
+    Set<String> undefined = undefined(externals, installed);
+    if (!undefined.isEmpty() && installed.addAll(InstalledLibraries.flagsFor(undefined))) {
+      undefined = undefined(undefined, installed);
+    }
+    CppStubs stubs = choices.surroundings.stubsFor(externals);
+    Map<String, String> replacements = Externals.ofCpp(externals, undefined, stubs.bySymbol());
+    LibraryProgram program =
+        new LibraryProgram(
+            objects, replacements, Language.CPP, linkFlags(installed), context.newFolder());
+    // Stored suites number the stubs for their sources first.
+    List<String> missing =
+        undefined.stream()
+            .sorted(
+                Comparator.comparing(
+                        (String it) ->
+                            files.stream().noneMatch(file -> file.symbols().needed().contains(it)))
+                    .thenComparing(it -> it))
+            .toList();
+    DebugLog.log(
+        "%s has %d operations from %d headers; it calls %s",
+        unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
+    return new Linked(
+        program,
+        // The variables of the sources must exist once, so the suite's own marked copy replaces the
+        // thunks.
+        isInternal() ? program.without(thunks.object(), context.newFolder()) : program,
+        externals,
+        installed,
+        new LinkedCppSuite(
+            unit,
+            isInternal(),
+            framework.kind(),
+            exposed.preamble(context.tests()::relativize),
+            context.tests().relativize(context.root()) + "/",
+            missing,
+            stubs));
+  }
+
+  Linked linked() {
+    return linked;
   }
 
   private CppInterface withMain(CppInterface calls) {
@@ -221,14 +306,14 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   Map<String, String> stubs() {
-    Map<String, String> all = new TreeMap<>(suite.systemStubs().bySymbol());
+    Map<String, String> all = new TreeMap<>(linked.suite.systemStubs().bySymbol());
     main.ifPresent(_ -> all.put("main", Externals.MAIN));
     return all;
   }
 
   @Override
   boolean gainsStubs() {
-    return choices.surroundings.lacksAny(suite.systemStubs());
+    return choices.surroundings.lacksAny(linked.suite.systemStubs());
   }
 
   private void noteUncallable(CppInterface declared) {
@@ -239,14 +324,15 @@ final class CppLibrary extends OpenLibrary {
     thunks.lostFunctions().forEach(it -> uncallable.put(it, "its calls do not compile"));
   }
 
-  private ParsedHeaders.Callers callers(ProjectTexts texts) {
+  private ParsedHeaders.Callers callers(ProjectTexts texts, CppHeaders chosen) {
     List<Path> committed =
         Stream.of(".cpp", ".h")
             .map(it -> context.tests().resolve("test_" + unit + it))
             .filter(Files::isRegularFile)
             .map(ProjectFiles::real)
             .toList();
-    return new ParsedHeaders.Callers(texts.callers(), texts.cppCallers(), committed);
+    return new ParsedHeaders.Callers(
+        texts.callers(), texts.cppCallers(chosen.headers()), committed);
   }
 
   private MarkedHeaders readHeaders(CppHeaders headers) throws IOException {
@@ -287,7 +373,11 @@ final class CppLibrary extends OpenLibrary {
         .filter(
             it ->
                 !wanted.test(it)
-                    || !isUnrestricted(it.name(), Stream.ofNullable(definers.get(it.name()))))
+                    || !isUnrestricted(
+                        it.name(),
+                        definers.containsKey(it.name())
+                            ? Stream.of(definers.get(it.name()))
+                            : lateBatches().stream().flatMap(List::stream)))
         .collect(Collectors.toSet());
   }
 
@@ -331,23 +421,26 @@ final class CppLibrary extends OpenLibrary {
   @Override
   Optional<SuiteText> withoutStaleStubs(SuiteText committed) {
     return Optional.of(committed)
-        .filter(it -> gainsStubs() || it.support().map(Piece::text).anyMatch(suite::isStaleStub))
+        .filter(
+            it -> gainsStubs() || it.support().map(Piece::text).anyMatch(linked.suite::isStaleStub))
         .map(it -> it.map(piece -> LinkedCppSuite.isStub(piece.text()) ? "" : piece.text()));
   }
 
   @Override
   List<String> unchangedObjects() {
-    return plainObjects;
+    return sources().stream().map(it -> Objects.requireNonNull(plainObjects.get(it))).toList();
   }
 
   @Override
   List<String> meter() {
-    return program.meter(_ -> false);
+    return linked.program.meter(_ -> false);
   }
 
   @Override
   SuiteBuild measuring(SuiteBuild build, Set<String> words) {
-    return build.withObjects(measured.meter(words::contains), true).withPartFlags(meterFlags);
+    return build
+        .withObjects(linked.measured.meter(words::contains), true)
+        .withPartFlags(meterFlags);
   }
 
   @Override
@@ -370,30 +463,40 @@ final class CppLibrary extends OpenLibrary {
     return markedHeaders.overlay();
   }
 
-  private List<String> linkFlags() {
+  private List<String> linkFlags(List<String> installed) {
     return Stream.concat(
             suiteFlags(own.getFirst()).stream().filter("-fopenmp"::equals), installed.stream())
         .toList();
   }
 
-  private Set<String> undefined(Set<String> symbols) throws IOException {
-    return LibraryProgram.undefined(symbols, toolchain, true, linkFlags(), context.newFolder());
+  private Set<String> undefined(Set<String> symbols, List<String> installed) throws IOException {
+    return LibraryProgram.undefined(
+        symbols, toolchain, true, linkFlags(installed), context.newFolder());
+  }
+
+  @Override
+  LibraryVariation variation(List<String> objects) {
+    if (variation == null) {
+      variation = super.variation(objects);
+    }
+    return variation;
   }
 
   /**
-   * The suite and the findings compile the headers, but use only some templates. A test takes at
-   * least a thunk's time. A second trial compiles the framework and the tests again. A varied trial
-   * doubles the builds.
+   * The suite compiles the framework and the headers, but uses only some templates. A varied trial
+   * builds the tests a second time.
    */
   @Override
   Optional<TrialCosts> trialCosts() {
-    int builds = externals.stream().anyMatch(Externals::countsProcessors) ? 2 : 1;
+    if (!context.hasDeadline() || !isComplete()) {
+      return Optional.empty();
+    }
+    int builds = variation(unchangedObjects()).needsBuild() ? 2 : 1;
     long perThunk = headerMillis() / Math.max(1, api().operations().size());
     return Optional.of(
-            new TrialCosts(
-                builds * (2 * frameworkMillis + headerMillis() * 5 / 4),
-                Math.max(perThunk, 2 * frameworkMillis / TESTS_PER_FRAMEWORK)))
-        .filter(_ -> context.hasDeadline());
+        new TrialCosts(
+            2 * framework.millis + builds * headerMillis() * 3 / 4,
+            builds * Math.max(perThunk / 2, framework.millis / TESTS_PER_FRAMEWORK)));
   }
 
   /** How long another suite of this library would take, without its search. */
@@ -428,7 +531,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   LibraryProgram program() {
-    return program;
+    return linked.program;
   }
 
   @Override
@@ -438,7 +541,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   Stream<List<Scenario.Operation>> callOrders() {
-    return examples.orders.stream().map(new CppCallOrders(api())::resolve);
+    return examples.orders.stream().flatMap(new CppCallOrders(api())::resolve);
   }
 
   @Override
@@ -453,7 +556,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   Path engine() throws IOException {
-    return program.engine(suite.systemStubs(), toolchain);
+    return linked.program.engine(linked.suite.systemStubs(), toolchain);
   }
 
   List<SuiteBuild.Part> sources() {
@@ -465,7 +568,22 @@ final class CppLibrary extends OpenLibrary {
     return sources().stream().map(part -> main.map(it -> it.delivered(part)).orElse(part)).toList();
   }
 
+  private List<PlainObjects.Source> plainSources(List<LateBatch> coming) {
+    List<PlainObjects.Source> sources = new ArrayList<>();
+    for (LateBatch each : coming) {
+      List<String> identity = identity(each.flags(), each.headers());
+      each.sources().stream()
+          .map(it -> new SuiteBuild.Part(pathOf(it), suiteFlags(each.flags())))
+          .forEach(it -> sources.add(new PlainObjects.Source(it, identity)));
+    }
+    return sources;
+  }
+
   /** A new header may hide one that a stored object has read, so their paths are compared. */
+  private List<String> identity(ClangFlags flags, Set<Path> headers) {
+    return List.of(context.tests().toString(), flags.toolchain().identity(), headers.toString());
+  }
+
   private List<PlainObjects.Source> plainSources() {
     List<PlainObjects.Source> sources = new ArrayList<>();
     for (LibraryFile each : files) {
@@ -477,10 +595,7 @@ final class CppLibrary extends OpenLibrary {
       List<String> identity =
           each.measured().isEmpty() || ownMain.isPresent()
               ? List.of()
-              : List.of(
-                  context.tests().toString(),
-                  each.flags().toolchain().identity(),
-                  each.headers().toString());
+              : identity(each.flags(), each.headers());
       each.sources()
           .forEach(
               it ->
@@ -492,7 +607,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   List<String> plainObjects(Draft draft) {
-    return plainObjects;
+    return unchangedObjects();
   }
 
   /** Those for the file with the tests. Their paths start at its folder. */
@@ -506,7 +621,7 @@ final class CppLibrary extends OpenLibrary {
             file,
             Stream.concat(flagsOfSuite().stream(), more.stream()).toList(),
             sources,
-            Stream.concat(libraries.stream(), linkFlags().stream()).toList(),
+            Stream.concat(libraries.stream(), linkFlags(linked.installed).stream()).toList(),
             false)
         .with(toolchain);
   }
@@ -516,13 +631,13 @@ final class CppLibrary extends OpenLibrary {
     return new Draft(
         new SuiteText(
             Map.of(
-                suite.fileName(),
-                LibraryCalls.asBytes(suite.text(api().cpp().orElseThrow(), sheet)))),
+                linked.suite.fileName(),
+                LibraryCalls.asBytes(linked.suite.text(api().cpp().orElseThrow(), sheet)))),
         build(
-            suite.fileName(),
-            suite.catchStyle().map(CatchStyle::flag).stream().toList(),
+            linked.suite.fileName(),
+            linked.suite.catchStyle().map(CatchStyle::flag).stream().toList(),
             deliveredSources(),
-            suite.libraries()),
+            linked.suite.libraries()),
         main.map(TestedMain::header).stream().toList());
   }
 
@@ -532,19 +647,21 @@ final class CppLibrary extends OpenLibrary {
             unit,
             isInternal(),
             Optional.empty(),
-            suite.includes(),
-            suite.project(),
-            suite.missing(),
-            suite.systemStubs())
+            linked.suite.includes(),
+            linked.suite.project(),
+            linked.suite.missing(),
+            linked.suite.systemStubs())
         .text(api().cpp().orElseThrow(), sheet);
   }
 
   @Override
   SuiteCompiler plainCompiler() {
     List<String> libraries =
-        Stream.concat(Stream.of("-pthread"), suite.systemStubs().linkFlags().stream()).toList();
+        Stream.concat(Stream.of("-pthread"), linked.suite.systemStubs().linkFlags().stream())
+            .toList();
     return compiler(
-        build(suite.fileName(), List.of(projectFlag()), sources(), libraries), context.tests());
+        build(linked.suite.fileName(), List.of(projectFlag()), sources(), libraries),
+        context.tests());
   }
 
   @Override

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.farkas.app.delivery.StableTests;
 import org.farkas.base.Activity;
 import org.farkas.job.Suggestions;
@@ -31,6 +30,24 @@ final class LibraryVariation {
     this.plainObjects = plainObjects;
   }
 
+  private VariedTrial trial() {
+    if (trial == null) {
+      trial =
+          new VariedTrial(
+              library.plainCompiler(),
+              library.printPlain(RowSheet.EMPTY),
+              plainObjects,
+              library.context.options().cores());
+      trial.noteCalls(library.callsOfHeaders());
+    }
+    return trial;
+  }
+
+  /** Whether new tests need a further build, because something can vary. */
+  boolean needsBuild() {
+    return !trial().isNeedless();
+  }
+
   /** A row whose text varies is not compared. The user is told of those whose paths vary. */
   RowSheet stable(RowSheet sheet) {
     List<RowSheet.Entry> tests = sheet.entries().toList();
@@ -38,27 +55,12 @@ final class LibraryVariation {
       return sheet;
     }
     Function<List<RowSheet.Entry>, String> printer =
-        some ->
-            library.printPlain(
-                sheet.with(
-                    IntStream.range(0, some.size())
-                        .mapToObj(
-                            i -> new RowSheet.Table(Integer.toString(i + 1), List.of(some.get(i))))
-                        .toList()));
+        some -> library.printPlain(sheet.numbered(some));
     Optional<List<StableTests.Verdict<RowSheet.Entry>>> verdicts;
     try (var _ = Activity.DELIVERY.start()) {
-      if (trial == null) {
-        trial =
-            new VariedTrial(
-                library.plainCompiler(),
-                printer.apply(tests.subList(0, 1)),
-                plainObjects,
-                library.context.options().cores());
-        trial.noteCalls(library.callsOfHeaders());
-      }
       verdicts =
           new StableTests<RowSheet.Entry>(
-                  trial,
+                  trial(),
                   printer,
                   (row, hides) -> row.expecting(row.expected().filter(hides.negate())))
               .of(tests);
