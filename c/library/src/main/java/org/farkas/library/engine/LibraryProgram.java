@@ -21,6 +21,7 @@ import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.library.api.SystemStubs;
+import org.farkas.library.text.CppStubs;
 import org.farkas.library.text.SupportText;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.SuiteBuild;
@@ -77,6 +78,10 @@ public final class LibraryProgram {
     this.objects = List.copyOf(objects);
     this.own = objects.stream().map(LibraryObject::object).toList();
     join(own.isEmpty() ? List.of(LibraryObject.plain("", List.of(), scratch)) : own, joined);
+    // In C++, a function with another name would not return zero at its end.
+    if (defined.contains("main")) {
+      change(joined, "--redefine-syms=", Stream.of("main " + Externals.MAIN));
+    }
   }
 
   /** The flags for the other libraries that it needs. */
@@ -130,8 +135,14 @@ public final class LibraryProgram {
   private void addCopy(List<Path> objects, Set<String> symbols) throws IOException {
     Path copy = scratch.resolve("mutated.o");
     join(objects, copy);
+    // By this handle, exit_handlers.c tells the static objects of the two copies apart.
+    Stream<String> handle = Stream.of("__dso_handle").filter(_ -> cpp);
     change(
-        copy, "--redefine-syms=", symbols.stream().map(it -> it + " " + SupportText.MUTATED + it));
+        copy,
+        "--redefine-syms=",
+        Stream.concat(symbols.stream(), handle)
+            .distinct()
+            .map(it -> it + " " + SupportText.MUTATED + it));
     mutated = List.of(copy.toString());
   }
 
@@ -158,9 +169,12 @@ public final class LibraryProgram {
 
   /** A test may not reach a function whose stub the program lacks. */
   private List<String> inputs(String mainFile, Predicate<String> hasStub) {
+    boolean runsMain = objects.stream().anyMatch(it -> it.symbols().needed().contains("main"));
     List<String> all =
         new ArrayList<>(
-            List.of(EngineRuntime.object(mainFile, cpp, scratch).toString(), joined.toString()));
+            List.of(
+                EngineRuntime.object(mainFile, cpp, runsMain, scratch).toString(),
+                joined.toString()));
     if (cpp) {
       all.add("-Wl,--allow-multiple-definition"); // a suite includes fixtures, as the thunks do
     }
@@ -178,7 +192,7 @@ public final class LibraryProgram {
               && SystemStubs.isStub(stub)
               && !SystemStubs.opensFiles(stub)) {
             noted.put(symbol, stub);
-          } else {
+          } else if (!(cpp && SystemStubs.isStub(stub))) { // a C++ suite has its own wrappers
             all.add("-Wl,--defsym=__wrap_%s=%s".formatted(symbol, stub));
           }
         });
@@ -248,15 +262,21 @@ public final class LibraryProgram {
     return engine(List.of(calls.object()), support::defines, toolchain);
   }
 
-  /** The same with the objects of thunks, unless the library has them. */
-  public Path engine(List<Path> thunks, BuildToolchain toolchain) {
-    return engine(thunks, _ -> false, toolchain);
+  /** Links the search of a C++ library, which has its thunks. */
+  public Path engine(CppStubs stubs, BuildToolchain toolchain) throws IOException {
+    List<Path> objects = new ArrayList<>();
+    if (!stubs.bySymbol().isEmpty()) {
+      Path file = Files.writeString(scratch.resolve("stubs.c"), stubs.forSearch());
+      objects.add(LibraryObject.compile(file, List.of(), scratch.resolve("stubs.o")).object());
+    }
+    return engine(objects, stubs.bySymbol()::containsValue, toolchain);
   }
 
-  private Path engine(List<Path> thunks, Predicate<String> hasStub, BuildToolchain toolchain) {
+  private Path engine(List<Path> generated, Predicate<String> hasStub, BuildToolchain toolchain) {
     List<String> inputs = inputs("engine", hasStub);
+    // In C++, the initialiser of the stubs runs between those of the two copies.
+    inputs.addAll(cpp ? inputs.size() : 0, generated.stream().map(Path::toString).toList());
     inputs.addAll(mutated);
-    inputs.addAll(0, thunks.stream().map(Path::toString).toList());
     // The search restores the data of shared libraries, which includes the links between them.
     inputs.add("-Wl,-z,now");
     return link(inputs, scratch.resolve("program"), toolchain);

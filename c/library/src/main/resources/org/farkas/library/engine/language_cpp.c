@@ -1,7 +1,10 @@
 /* What the search needs only for C++: destructors, local statics and a clock. */
 #include "language.h"
 
+#include <stdlib.h>
+
 #include "cpp.h"
+#include "exit_handlers.h"
 #include "faults.h"
 #include "feedback.h"
 #include "heap.h"
@@ -16,6 +19,7 @@ extern const thunk farkas_mutated_farkas_thunks[] __attribute__((weak));
 extern byte __start_farkas_named[] __attribute__((weak));
 extern byte __stop_farkas_named[] __attribute__((weak));
 void *__cxa_get_globals(void);
+void farkas_reset_stubs(void) __attribute__((weak));
 
 /* These times of the clock are in nanoseconds. */
 #define CLOCK_START 90000000000
@@ -49,9 +53,12 @@ int checks_object(UNUSED size_t size, UNUSED size_t alignment) {
   return 1;
 }
 
-/* A run initialises local statics again, so nothing is destroyed at the end. */
-EXPORTED int __cxa_atexit(void) {
-  return 0;
+static void on_end_of_program(UNUSED int status, UNUSED void *unused) {
+  run_exit_handlers();
+}
+
+void prepare_exit(void) {
+  on_exit(on_end_of_program, 0);
 }
 
 /* Initialising a local static is no change that a later test could see. */
@@ -102,6 +109,10 @@ void reset_language(void) {
   memset(__cxa_get_globals(), 0, sizeof(void *) + sizeof(int));
   *farkas_log = 0;
   reset_threads();
+  reset_exit_handlers();
+  if (farkas_reset_stubs) {
+    farkas_reset_stubs();
+  }
   steady_clock.step = -1;
   steady_clock.nanoseconds = CLOCK_START;
 }

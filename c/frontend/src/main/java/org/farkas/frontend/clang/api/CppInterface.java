@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang.api;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -8,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
@@ -29,6 +31,10 @@ public record CppInterface(
     List<String> exceptions,
     Set<String> names,
     Set<String> offered) {
+  /** That of a program without public headers. */
+  public static final CppInterface EMPTY =
+      new CppInterface(
+          List.of(), new LinkedHashMap<>(), new LinkedHashMap<>(), List.of(), Set.of(), Set.of());
 
   /** How a value gets into or out of a call. */
   public enum Passing {
@@ -98,7 +104,9 @@ public record CppInterface(
     /** Reads a part of a standard object that only exists in some states, so only views call it. */
     VIEW,
     FIXTURE,
-    RELEASE
+    RELEASE,
+    /** Runs {@code main} in a process of its own. */
+    PROGRAM
   }
 
   /**
@@ -229,6 +237,11 @@ public record CppInterface(
 
   private CppInterface with(List<Call> others) {
     return new CppInterface(others, classes, constants, exceptions, names, offered);
+  }
+
+  /** The same with a further call. */
+  public CppInterface plus(Call call) {
+    return with(Stream.concat(calls.stream(), Stream.of(call)).toList());
   }
 
   /** The same without some calls. */

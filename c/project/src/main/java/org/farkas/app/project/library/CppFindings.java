@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +34,9 @@ record CppFindings(CppLibrary library) {
 
   /** Its text, with one byte in each char. */
   String print(SequencedMap<String, LibraryCalls> tests) {
-    boolean opensFiles = library.linked().externals().stream().anyMatch(Externals::opensFiles);
+    boolean opensFiles =
+        library.main.isPresent()
+            || library.linked().externals().stream().anyMatch(Externals::opensFiles);
     List<LinkedCppSuite.Body> bodies =
         tests.entrySet().stream()
             .map(
@@ -48,17 +51,33 @@ record CppFindings(CppLibrary library) {
         library.linked().suite().findings(library.api().cpp().orElseThrow(), bodies, command()));
   }
 
-  /** How the user builds it. */
+  /** How the user builds it. The file with a program's {@code main} needs its own flags. */
   private String command() {
     String program = "findings_" + library.unit;
+    Optional<String> main = library.main.map(it -> library.pathOf(it.file().source()));
+    List<String> commands = new ArrayList<>();
+    List<String> inputs = new ArrayList<>(List.of(program + ".cpp"));
+    for (SuiteBuild.Part each : library.deliveredSources()) {
+      if (main.filter(each.source()::equals).isPresent()) {
+        inputs.add(program + "_main.o");
+        commands.add(compilation(each.flags(), List.of("-c", each.source()), inputs.getLast()));
+      } else {
+        inputs.add(each.source());
+      }
+    }
+    inputs.add(Confinement.OBJECT);
+    inputs.addAll(library.linked().installed());
+    inputs.addAll(library.linked().suite().systemStubs().linkFlags());
+    commands.add(compilation(library.flagsOfSuite(), inputs, program));
+    return String.join(" && ", commands);
+  }
+
+  private static String compilation(List<String> flags, List<String> inputs, String output) {
     return Stream.of(
             List.of("c++", "-g", "-w", "-fsanitize=address,undefined"),
-            library.flagsOfSuite(),
-            List.of(program + ".cpp"),
-            library.sources().stream().map(SuiteBuild.Part::source).toList(),
-            List.of(Confinement.OBJECT),
-            library.linked().installed(),
-            List.of("-o", program))
+            flags,
+            inputs,
+            List.of("-o", output))
         .flatMap(List::stream)
         .map(Shell::word)
         .collect(Collectors.joining(" "));
@@ -79,7 +98,10 @@ record CppFindings(CppLibrary library) {
         .program()
         .link(
             LibraryObject.compile(file, flags, file.resolveSibling("calls.o")).object(),
-            library.meter(),
+            Stream.concat(
+                    library.program().meter(_ -> true).stream(),
+                    library.linked().suite().systemStubs().linkFlags().stream())
+                .toList(),
             library.toolchain);
   }
 }

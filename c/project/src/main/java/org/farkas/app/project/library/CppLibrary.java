@@ -35,6 +35,7 @@ import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Suggestions;
 import org.farkas.library.api.CppCallOrders;
 import org.farkas.library.api.LibraryApi;
+import org.farkas.library.api.ProgramCall;
 import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.FaultSite;
@@ -43,6 +44,7 @@ import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.engine.ThunkObject;
+import org.farkas.library.text.CppStubs;
 import org.farkas.library.text.CppSupport;
 import org.farkas.library.text.InstalledText;
 import org.farkas.library.text.LibraryCalls;
@@ -56,7 +58,7 @@ import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A C++ library. Its suite links the unchanged sources, and has no stubs for the system. */
+/** A C++ library. Its suite links the unchanged sources. */
 @NullMarked
 final class CppLibrary extends OpenLibrary {
   /** So many tests take as long to compile as the header of their framework. */
@@ -67,6 +69,7 @@ final class CppLibrary extends OpenLibrary {
 
   final CppHeaders exposed;
   final Choices choices;
+  final Optional<TestedMain> main;
   private final UsageExamples examples;
   private final ThunkObject thunks;
   private final Optional<ArrivingFiles> late;
@@ -111,7 +114,8 @@ final class CppLibrary extends OpenLibrary {
       List<LibraryOptions.Fixture> fixtures,
       List<FaultSite> tolerated,
       Optional<String> storedFramework,
-      Predicate<CppInterface.Call> wanted) {}
+      Predicate<CppInterface.Call> wanted,
+      CppSurroundings surroundings) {}
 
   /**
    * Reads the headers, and compiles their thunks. Beside the thunks, other processors compile the
@@ -132,6 +136,9 @@ final class CppLibrary extends OpenLibrary {
     this.choices = choices;
     this.late = late;
     long startMillis = context.whole().nowMillis();
+    this.main =
+        choices.surroundings.runsMain() ? TestedMain.in(own, unit, context) : Optional.empty();
+    choices.surroundings.linked().forEach(it -> files.add(it.withoutMarks()));
     List<LateBatch> coming = context.map(lateBatches(), it -> LateBatch.of(it, context));
     this.latePlain =
         late.map(
@@ -149,7 +156,7 @@ final class CppLibrary extends OpenLibrary {
     // Most often all headers compile, so their decisions are read beside their calls.
     try (Background<MarkedHeaders> ahead =
         Background.start("headers", () -> context.run(this::readHeaders, chosen))) {
-      read = chosen.read(flagsOfCalls(), callers(texts, chosen), context);
+      read = chosen.read(flagsOfCalls(), callers(texts, chosen), main.isPresent(), context);
       this.exposed = read.exposed();
       this.markedHeaders = exposed.equals(chosen) ? ahead.result() : readHeaders(exposed);
     }
@@ -169,7 +176,7 @@ final class CppLibrary extends OpenLibrary {
         PlainObjects plain = compilePlain(plainSources(), beside)) {
       this.thunks =
           ThunkObject.compile(
-              declared.without(restricted(declared, choices.wanted)),
+              withMain(declared.without(restricted(declared, choices.wanted))),
               examples,
               markedHeaders.forThunks(
                   late.map(it -> it.slots)
@@ -250,7 +257,8 @@ final class CppLibrary extends OpenLibrary {
     if (!undefined.isEmpty() && installed.addAll(InstalledLibraries.flagsFor(undefined))) {
       undefined = undefined(undefined, installed);
     }
-    Map<String, String> replacements = Externals.ofCpp(externals, undefined);
+    CppStubs stubs = choices.surroundings.stubsFor(externals);
+    Map<String, String> replacements = Externals.ofCpp(externals, undefined, stubs.bySymbol());
     LibraryProgram program =
         new LibraryProgram(
             objects, replacements, Language.CPP, linkFlags(installed), context.newFolder());
@@ -279,11 +287,33 @@ final class CppLibrary extends OpenLibrary {
             framework.kind(),
             exposed.preamble(context.tests()::relativize),
             context.tests().relativize(context.root()) + "/",
-            missing));
+            missing,
+            stubs));
   }
 
   Linked linked() {
     return linked;
+  }
+
+  private CppInterface withMain(CppInterface calls) {
+    return main.isPresent() ? calls.plus(ProgramCall.MAIN) : calls;
+  }
+
+  @Override
+  boolean isOnlyProgram() {
+    return main.isPresent() && exposed.headers().isEmpty();
+  }
+
+  @Override
+  Map<String, String> stubs() {
+    Map<String, String> all = new TreeMap<>(linked.suite.systemStubs().bySymbol());
+    main.ifPresent(_ -> all.put("main", Externals.MAIN));
+    return all;
+  }
+
+  @Override
+  boolean gainsStubs() {
+    return choices.surroundings.lacksAny(linked.suite.systemStubs());
   }
 
   private void noteUncallable(CppInterface declared) {
@@ -391,7 +421,8 @@ final class CppLibrary extends OpenLibrary {
   @Override
   Optional<SuiteText> withoutStaleStubs(SuiteText committed) {
     return Optional.of(committed)
-        .filter(it -> it.support().map(Piece::text).anyMatch(linked.suite::isStaleStub))
+        .filter(
+            it -> gainsStubs() || it.support().map(Piece::text).anyMatch(linked.suite::isStaleStub))
         .map(it -> it.map(piece -> LinkedCppSuite.isStub(piece.text()) ? "" : piece.text()));
   }
 
@@ -402,7 +433,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   List<String> meter() {
-    return linked.program.meter(_ -> true);
+    return linked.program.meter(_ -> false);
   }
 
   @Override
@@ -524,12 +555,17 @@ final class CppLibrary extends OpenLibrary {
   }
 
   @Override
-  Path engine() {
-    return linked.program.engine(List.of(), toolchain);
+  Path engine() throws IOException {
+    return linked.program.engine(linked.suite.systemStubs(), toolchain);
   }
 
   List<SuiteBuild.Part> sources() {
     return plainSources().stream().map(PlainObjects.Source::part).toList();
+  }
+
+  /** The same for the build that the user runs. */
+  List<SuiteBuild.Part> deliveredSources() {
+    return sources().stream().map(part -> main.map(it -> it.delivered(part)).orElse(part)).toList();
   }
 
   private List<PlainObjects.Source> plainSources(List<LateBatch> coming) {
@@ -552,9 +588,14 @@ final class CppLibrary extends OpenLibrary {
     List<PlainObjects.Source> sources = new ArrayList<>();
     for (LibraryFile each : files) {
       List<String> flags = new ArrayList<>(suiteFlags(each));
-      flags.addAll(each.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
+      Optional<TestedMain> ownMain = main.filter(it -> it.file().source().equals(each.source()));
+      if (each.hasMain()) {
+        flags.addAll(ownMain.map(TestedMain::flags).orElse(List.of(OtherFile.RENAMES_MAIN)));
+      }
       List<String> identity =
-          each.measured().isEmpty() ? List.of() : identity(each.flags(), each.headers());
+          each.measured().isEmpty() || ownMain.isPresent()
+              ? List.of()
+              : identity(each.flags(), each.headers());
       each.sources()
           .forEach(
               it ->
@@ -574,11 +615,12 @@ final class CppLibrary extends OpenLibrary {
     return forTests(suiteFlags(own.getFirst()));
   }
 
-  private SuiteBuild build(String file, List<String> more, List<String> libraries) {
+  private SuiteBuild build(
+      String file, List<String> more, List<SuiteBuild.Part> sources, List<String> libraries) {
     return SuiteBuild.ofCpp(
             file,
             Stream.concat(flagsOfSuite().stream(), more.stream()).toList(),
-            sources(),
+            sources,
             Stream.concat(libraries.stream(), linkFlags(linked.installed).stream()).toList(),
             false)
         .with(toolchain);
@@ -594,8 +636,9 @@ final class CppLibrary extends OpenLibrary {
         build(
             linked.suite.fileName(),
             linked.suite.catchStyle().map(CatchStyle::flag).stream().toList(),
+            deliveredSources(),
             linked.suite.libraries()),
-        List.of());
+        main.map(TestedMain::header).stream().toList());
   }
 
   @Override
@@ -606,14 +649,18 @@ final class CppLibrary extends OpenLibrary {
             Optional.empty(),
             linked.suite.includes(),
             linked.suite.project(),
-            linked.suite.missing())
+            linked.suite.missing(),
+            linked.suite.systemStubs())
         .text(api().cpp().orElseThrow(), sheet);
   }
 
   @Override
   SuiteCompiler plainCompiler() {
+    List<String> libraries =
+        Stream.concat(Stream.of("-pthread"), linked.suite.systemStubs().linkFlags().stream())
+            .toList();
     return compiler(
-        build(linked.suite.fileName(), List.of(projectFlag()), List.of("-pthread")),
+        build(linked.suite.fileName(), List.of(projectFlag()), sources(), libraries),
         context.tests());
   }
 

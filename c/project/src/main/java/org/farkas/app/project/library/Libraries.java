@@ -1,6 +1,7 @@
 package org.farkas.app.project.library;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class Libraries {
   private static final long DEFAULT_MILLIS = 60_000;
   private static final long LEAST_COMPILE_MILLIS = 20_000;
   private static final long LEAST_PROGRAM_MILLIS = 6_000;
+  private static final long LEAST_CPP_PROGRAM_MILLIS = 12_000;
 
   /** The builds of a C++ library take about four times as long as the reading of its files. */
   private static final double CPP_READING_SHARE = 0.2;
@@ -63,6 +65,10 @@ public final class Libraries {
   private final Set<String> taken;
   private final List<StoredLibrary> unjudged;
   private final List<InternalSuites> internals = new ArrayList<>();
+
+  /** The files of the C++ suites so far, with those that have joined late. */
+  private final List<LibraryFile> ofCppSuites = new ArrayList<>();
+
   private final Result result;
   private final Set<Language> storedLanguages;
   private final boolean addsLanguages;
@@ -269,9 +275,13 @@ public final class Libraries {
                       part.applyAsDouble(group)));
     }
     internals.forEach(it -> attempt("the internal code", () -> runInternal(it)));
+    List<LibraryFile> all = Stream.of(ofCppSuites, cppFiles, files).flatMap(List::stream).toList();
+    int firstSlot = LibraryFile.endSlot(all);
     if (wants(Language.C)) {
-      int firstSlot = Math.max(cSlots, LibraryFile.endSlot(cppFiles));
-      attempt("a program", () -> runPrograms(context.programs(ofC), files, firstSlot, texts));
+      attempt("a program", () -> runPrograms(Language.C, ofC, files, firstSlot, texts));
+    }
+    if (wants(Language.CPP)) {
+      attempt("a program", () -> runPrograms(Language.CPP, candidates, all, firstSlot, texts));
     }
   }
 
@@ -308,35 +318,42 @@ public final class Libraries {
     }
   }
 
-  /** Programs come after the libraries, and leave most of the remaining time to direct searches. */
+  /** Programs come after the libraries, and leave the direct searches their share of the time. */
   private void runPrograms(
-      List<ModuleSource> sources,
+      Language language,
+      List<ModuleSource> sourcesOfLibraries,
       List<LibraryFile> ofLibraries,
       int firstSlot,
       ProjectTexts texts) {
-    boolean hasSuite = unjudged.stream().anyMatch(it -> it.unit().contains(OF_PROGRAM));
+    List<ModuleSource> sources = context.programs(language, sourcesOfLibraries);
+    boolean hasSuite =
+        unjudged.stream()
+            .anyMatch(it -> it.language() == language && it.unit().contains(OF_PROGRAM));
     if (sources.isEmpty() || !(addsLanguages || hasSuite)) {
       return;
     }
-    long reserve = SearchRounds.reserveMillis(slots(ofLibraries));
+    boolean isCpp = language == Language.CPP;
+    long leastMillis = leastProgramMillis(language);
+    long reserve = isCpp ? 0 : SearchRounds.reserveMillis(slots(ofLibraries));
     long left =
         context.hasDeadline()
             ? context.remainingMillis() - reserve
             : context.options().totalMillis().orElse(DEFAULT_MILLIS);
-    if (!hasSuite && context.hasDeadline() && left < LEAST_PROGRAM_MILLIS) {
+    if (!hasSuite && context.hasDeadline() && left < leastMillis) {
       throw noTimeForProgram();
     }
-    Budget time = context.time(Math.max(LEAST_PROGRAM_MILLIS, (long) (SHARE * left)));
+    Budget time = context.time(Math.max(leastMillis, (long) ((isCpp ? CPP_SHARE : SHARE) * left)));
     List<LibraryFile> files =
         new LibraryCompiler(
                 context, Optional.of(time).filter(_ -> context.hasDeadline() && !hasSuite))
             .all(sources, firstSlot);
-    long millis = Math.max(LEAST_PROGRAM_MILLIS / 2, time.remainingMillis());
+    long millis = Math.max(leastMillis / 2, time.remainingMillis());
     LibraryGroups.of(files, context.sources().targets())
         .forEach(
             (target, group) -> {
+              group.sort(Comparator.comparing(it -> it.language() != language));
               List<LibraryFile> all = LibraryGroups.withNeeded(group, ofLibraries);
-              if (group.stream().anyMatch(LibraryFile::hasMain)) {
+              if (group.stream().anyMatch(it -> it.hasMain() && it.language() == language)) {
                 runOne(
                     new Group(
                         target,
@@ -349,6 +366,10 @@ public final class Libraries {
                     slots(group) / (double) Math.max(1, slots(files)));
               }
             });
+  }
+
+  private static long leastProgramMillis(Language language) {
+    return language == Language.CPP ? LEAST_CPP_PROGRAM_MILLIS : LEAST_PROGRAM_MILLIS;
   }
 
   private static DiagnosticException noTimeForProgram() {
@@ -407,7 +428,7 @@ public final class Libraries {
               if (files.isProgram
                   && stored.isEmpty()
                   && context.hasDeadline()
-                  && context.remainingMillis() < LEAST_PROGRAM_MILLIS) {
+                  && context.remainingMillis() < leastProgramMillis(group.getFirst().language())) {
                 throw noTimeForProgram();
               }
               Budget share = context.time(millis);
@@ -418,17 +439,7 @@ public final class Libraries {
                               ? new CLibrary(
                                   unit, it, choices(stored, files.linked), texts, context)
                               : new CppLibrary(
-                                  unit,
-                                  it,
-                                  files.late,
-                                  new CppLibrary.Choices(
-                                      Optional.empty(),
-                                      fixturesIn(Language.CPP),
-                                      wishes.tolerated(),
-                                      stored.map(each -> each.build().framework()),
-                                      _ -> true),
-                                  texts,
-                                  context),
+                                  unit, it, files.late, cppChoices(stored, files), texts, context),
                       group);
               if (stored.isPresent() || isWorthSearching(library)) {
                 LibrarySeeds seeds = new LibrarySeeds(library, texts);
@@ -446,12 +457,13 @@ public final class Libraries {
                                     searchMillis(it, millis, share)
                                         - InternalSuites.reserveMillis(it, share),
                                 result.credit,
-                                wishes.installs()
-                                    && !files.isProgram
-                                    && !(it instanceof CLibrary ofC && ofC.isOnlyProgram)),
+                                wishes.installs() && !files.isProgram && !it.isOnlyProgram()),
                         library);
                 result.reports.add(report);
-                if (library instanceof CppLibrary cpp) {
+                if (library.language == Language.CPP) {
+                  ofCppSuites.addAll(library.own);
+                }
+                if (library instanceof CppLibrary cpp && InternalSuites.mayHaveAny(cpp)) {
                   boolean adds =
                       (stored.isEmpty() || wishes.mode() == LibraryOptions.Mode.ON)
                           && report.changes().isEmpty()
@@ -494,6 +506,17 @@ public final class Libraries {
     }
     return new CLibrary.Choices(
         fixturesIn(Language.C), wishes.tolerated(), stored.map(_ -> stubs), Set.of(), linked);
+  }
+
+  private CppLibrary.Choices cppChoices(Optional<StoredLibrary> stored, Group files) {
+    CppSurroundings surroundings = CppSurroundings.of(stored, context);
+    return new CppLibrary.Choices(
+        Optional.of(CppHeaders.NONE).filter(_ -> files.isProgram),
+        files.isProgram ? List.of() : fixturesIn(Language.CPP),
+        wishes.tolerated(),
+        stored.map(it -> it.build().framework()),
+        _ -> true,
+        files.isProgram ? surroundings.beside(files.linked) : surroundings);
   }
 
   private List<LibraryOptions.Fixture> fixturesIn(Language language) {

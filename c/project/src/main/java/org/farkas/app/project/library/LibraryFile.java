@@ -15,6 +15,7 @@ import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.FlagPaths;
 import org.farkas.frontend.clang.text.LineMarkers;
+import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.replay.run.SymbolTable;
 import org.farkas.source.language.Language;
@@ -115,6 +116,7 @@ record LibraryFile(
   }
 
   boolean hasMain() {
-    return symbols().strong().stream().anyMatch(it -> it.matches("(_Z17)?farkas_other_main.*"));
+    return symbols().strong().stream()
+        .anyMatch(it -> it.equals("main") || it.equals(Externals.MAIN));
   }
 }

@@ -94,6 +94,9 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
     return !includedSources().isEmpty();
   }
 
+  /** Whether its tests only run {@code main}. */
+  abstract boolean isOnlyProgram();
+
   /** The sources that its suite includes for their internal code, from the root. */
   List<Path> includedSources() {
     return List.of();
@@ -104,8 +107,14 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
     return Map.of();
   }
 
+  /** Whether its committed suite gets stubs without which the search has had to discard runs. */
+  boolean gainsStubs() {
+    return false;
+  }
+
   /**
-   * The text of a committed suite without its stubs, if one of them would hide the library's code.
+   * The text of a committed suite without its stubs, if one of them would hide the library's code,
+   * or if it gains some.
    */
   Optional<SuiteText> withoutStaleStubs(SuiteText committed) {
     return Optional.empty();
