@@ -21,6 +21,7 @@ import org.farkas.app.project.store.FunctionState;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.JsonText;
 import org.farkas.base.json.RecordJson;
+import org.farkas.certificate.json.CertificateDigest;
 import org.farkas.certificate.json.ProofHintJson;
 import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.OutputFile;
@@ -83,12 +84,21 @@ final class OldCppModules implements Step {
     }
   }
 
+  /** A certificate that was edited keeps its wrong digest, so that it is still refused. */
   private static void renumber(OldFolder folder, Path certificate) {
     if (RecordJson.tree(certificate) instanceof ObjectNode stored
         && isOf(stored, BASIS, WITH_SEQUENCES)) {
       stored.withObject(BASIS).put(CppOptions.FORMAT_SETTING, CppOptions.FORMAT);
-      folder.store(certificate, JsonText.of(json -> RecordJson.write(json, stored)));
+      folder.store(
+          certificate,
+          CertificateDigest.intact(ProjectFiles.text(certificate, StandardCharsets.UTF_8))
+              ? CertificateDigest.sealed(text(stored.without("digest")))
+              : text(stored));
     }
+  }
+
+  private static String text(JsonNode stored) {
+    return JsonText.of(json -> RecordJson.write(json, stored));
   }
 
   private static List<Path> modules(Path out, Set<String> editions) {
@@ -168,7 +178,7 @@ final class OldCppModules implements Step {
           .withObjectProperty("settings")
           .put(CppOptions.FORMAT_SETTING, CppOptions.FORMAT)
           .put(InputsFile.UNCLEAN, "");
-      folder.store(file, JsonText.of(json -> RecordJson.write(json, inputs)));
+      folder.store(file, text(inputs));
     }
   }
 

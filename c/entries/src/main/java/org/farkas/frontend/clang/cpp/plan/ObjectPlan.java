@@ -48,7 +48,7 @@ public final class ObjectPlan {
   /** The reason of the bound on an object's state. */
   private static final String OTHER_STATE =
       "an object state that none of the tried call sequences builds (library tests make longer"
-          + " ones; see --library on)";
+          + " ones; see --library on, or --private-access)";
 
   private static final String DERIVED = "an object of another class that is derived from %s";
 
