@@ -95,6 +95,11 @@ class OneOwnerTest {
             "type.equals(CppArgument.SELECTOR)",
             List.of("EntryParameters")),
         Arguments.of(
+            "a reader of selectors",
+            "selector(\\(\\))?\\)+\\.id\\(\\)",
+            "inputs.parameter(step.selector()).id()",
+            List.of("SelectedCalls")),
+        Arguments.of(
             "the link of a trial",
             "ReplayRuntime\\.(FRAMEWORK_)?TRIAL_FILE",
             "ReplayRuntime.TRIAL_FILE",

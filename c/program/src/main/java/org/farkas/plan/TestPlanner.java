@@ -15,7 +15,6 @@ import org.farkas.ir.MutantSwitch;
 import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -83,8 +82,7 @@ public final class TestPlanner {
   private CppEntry.Effects effects(InputVector inputs) {
     return source
         .function(inputs.layout().function())
-        .flatMap(FunctionInfo::cpp)
-        .flatMap(CppFunction::entry)
+        .flatMap(FunctionInfo::entry)
         .orElseThrow()
         .effects();
   }

@@ -1,7 +1,6 @@
 package org.farkas.source;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -244,14 +243,6 @@ public sealed interface CppArgument {
       implements CppArgument {
     public static final int NULL = 100;
     public static final int SAME = 101;
-
-    /** The recipe for a value of the selector; empty for null, and for another instance. */
-    public Optional<Recipe> chosen(long value) {
-      if ((value == NULL && passing.nullable()) || (value == SAME && same >= 0)) {
-        return Optional.empty();
-      }
-      return recipes.stream().skip(value < recipes.size() ? value : 0).findFirst();
-    }
   }
 
   /**
@@ -298,14 +289,6 @@ public sealed interface CppArgument {
 
     public boolean isEarlier() {
       return kind == Kind.EARLIER;
-    }
-
-    /** The call that a value of the selector asks for. */
-    public Optional<CppCall> chosen(long value) {
-      long number = selector < 0 || (usual() && value != SKIP) ? 1 : value;
-      return number >= 1 && number <= choices.size()
-          ? Optional.of(choices.get((int) number - 1))
-          : Optional.empty();
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.source.tree.Expression;
 import org.jspecify.annotations.NullMarked;
 
@@ -163,11 +164,20 @@ public record CppEntry(
 
   /** Whether it may assign members that overlap. */
   public boolean assignsToUnion() {
-    return instances().stream()
-        .flatMap(object -> object.recipes().stream())
-        .flatMap(recipe -> recipe.preparation().stream())
+    return preparingSteps()
         .flatMap(step -> step.choices().stream())
         .anyMatch(call -> call.form() == CppCall.Form.UNION_ASSIGNMENT);
+  }
+
+  /** The steps that may change its finished objects before the unit gets them. */
+  public List<CppArgument.Step> earlierSteps() {
+    return preparingSteps().filter(CppArgument.Step::isEarlier).toList();
+  }
+
+  private Stream<CppArgument.Step> preparingSteps() {
+    return instances().stream()
+        .flatMap(object -> object.recipes().stream())
+        .flatMap(recipe -> recipe.preparation().stream());
   }
 
   /** The objects that it may build, each after those that it needs. */

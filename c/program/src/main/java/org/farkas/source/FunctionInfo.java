@@ -91,6 +91,16 @@ public record FunctionInfo(
     return cpp.filter(each -> each.entry().isEmpty()).isEmpty();
   }
 
+  /** The calls that its tests make; empty for C, and if tests cannot call it. */
+  public Optional<CppEntry> entry() {
+    return cpp.flatMap(CppFunction::entry);
+  }
+
+  /** Whether its tests may call other methods on its C++ objects first. */
+  public boolean hasEarlierCalls() {
+    return entry().filter(it -> !it.earlierSteps().isEmpty()).isPresent();
+  }
+
   /** A function that is not inline, and has one name. */
   public FunctionInfo(
       String name,

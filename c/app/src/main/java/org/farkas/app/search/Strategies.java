@@ -25,7 +25,6 @@ import org.farkas.strategy.refine.InvariantSearch;
 import org.farkas.strategy.refine.RefineSearch;
 import org.farkas.strategy.rows.RowSearch;
 import org.farkas.systems.ArcSystem;
-import org.farkas.testcase.calls.EarlierCalls;
 
 /** The strategies by their names. */
 public final class Strategies {
@@ -119,7 +118,7 @@ public final class Strategies {
    */
   private static Search.Factory whereUseful(Search.Factory prover) {
     return (task, confirmer, statistics) ->
-        EarlierCalls.of(task.function()).isEmpty() && task.code().affordsProof(task.budget())
+        !task.function().hasEarlierCalls() && task.code().affordsProof(task.budget())
             ? prover.open(task, confirmer, statistics)
             : _ -> false;
   }

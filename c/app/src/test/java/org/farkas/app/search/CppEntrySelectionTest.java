@@ -16,7 +16,6 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.source.CppEntry;
 import org.farkas.source.entries.EntryRequest;
 import org.farkas.source.marks.MarkRequest;
-import org.farkas.testcase.calls.EarlierCalls;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.jspecify.annotations.NullMarked;
@@ -106,7 +105,15 @@ class CppEntrySelectionTest {
         .isEqualTo(shared(one, "Log_full"));
     for (String name : List.of("Log_empty", "Log_full")) {
       CppEntry entry = entry(all, name);
-      assertThat(EarlierCalls.of(all.source().function(name).orElseThrow()).getFirst().choices())
+      assertThat(
+              all.source()
+                  .function(name)
+                  .orElseThrow()
+                  .entry()
+                  .orElseThrow()
+                  .earlierSteps()
+                  .getFirst()
+                  .choices())
           .filteredOn(call -> entry.omitted().contains(call.id()))
           .isNotEmpty()
           .allMatch(call -> call.callee().equals("mark") && call.arguments().size() == 2);

@@ -11,7 +11,6 @@ import java.util.Optional;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,7 +33,7 @@ final class CppArguments {
 
   /** Only plain values, references to them and strings are recorded. A call of C stays as it is. */
   static RecordedCall ofEntry(FunctionInfo function, RecordedCall call) {
-    Optional<CppCall> unit = function.cpp().flatMap(CppFunction::entry).map(CppEntry::unit);
+    Optional<CppCall> unit = function.entry().map(CppEntry::unit);
     if (unit.isEmpty()) {
       return call;
     }

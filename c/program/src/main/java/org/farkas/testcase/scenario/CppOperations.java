@@ -14,9 +14,9 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.calls.SelectedCalls;
 import org.farkas.testcase.scenario.Scenario.Form;
 import org.farkas.testcase.scenario.Scenario.Operation;
 
@@ -24,6 +24,7 @@ import org.farkas.testcase.scenario.Scenario.Operation;
 final class CppOperations {
   private final FunctionInfo function;
   private final CppEntry entry;
+  private final SelectedCalls selection;
   private final InputVector inputs;
   private final NamedValues values;
   private final List<Operation> operations = new ArrayList<>();
@@ -33,7 +34,8 @@ final class CppOperations {
 
   CppOperations(FunctionInfo function, InputVector inputs, NamedValues values) {
     this.function = function;
-    this.entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
+    this.entry = function.entry().orElseThrow();
+    this.selection = new SelectedCalls(entry, inputs);
     this.inputs = inputs;
     this.values = values;
   }
@@ -50,15 +52,14 @@ final class CppOperations {
   }
 
   private void build(CppArgument argument) {
-    argument.parts(selected(argument.selector())).forEach(this::build);
+    selection.parts(argument).forEach(this::build);
     if (argument instanceof Instance object && !objects.containsKey(object.id())) {
-      object.chosen(selected(object.selector())).ifPresent(recipe -> build(object, recipe));
+      selection.recipe(object).ifPresent(recipe -> build(object, recipe));
     }
   }
 
   private void build(Instance object, CppArgument.Recipe recipe) {
-    CppCall construction =
-        chosen(recipe.construction()).orElse(recipe.construction().choices().getFirst());
+    CppCall construction = selection.construction(recipe);
     construction.inOrder().forEach(this::build);
     String name = values.fresh(object.name());
     objects.put(object.id(), name);
@@ -72,7 +73,7 @@ final class CppOperations {
             Optional.of(name),
             1,
             overload(construction)));
-    recipe.preparation().forEach(step -> chosen(step).ifPresent(this::add));
+    selection.preparation(recipe).forEach(this::add);
   }
 
   private void add(CppCall call) {
@@ -108,7 +109,7 @@ final class CppOperations {
 
   static SequencedMap<String, String> parameters(FunctionInfo function) {
     SequencedMap<String, String> all = new LinkedHashMap<>();
-    CppCall unit = function.cpp().flatMap(CppFunction::entry).orElseThrow().unit();
+    CppCall unit = function.entry().orElseThrow().unit();
     boolean constructs =
         unit.form() == CppCall.Form.VALUE && !function.qualifiedName().contains("~");
     if (constructs
@@ -154,15 +155,11 @@ final class CppOperations {
 
   private ScenarioValue value(CppArgument argument, String key) {
     String name = Character.isDigit(key.charAt(0)) ? "argument" : key;
-    long selected = selected(argument.selector());
-    long count =
-        argument.selector() < 0
-            ? argument.alternatives() - 1
-            : Math.min(selected, argument.alternatives() - 1);
     return switch (argument) {
       case CppArgument.Value _, CppArgument.Reference _, CppArgument.Text _ ->
           values.of(inputs.parameter(argument.parameter()).id(), name);
-      case CppArgument.Length _ -> new ScenarioValue.Scalar(Long.toString(count));
+      case CppArgument.Length _ ->
+          new ScenarioValue.Scalar(Integer.toString(selection.count(argument)));
       case CppArgument.Listed list ->
           new ScenarioValue.Composed(
               list.type() + "($0, $0 + $1)",
@@ -171,8 +168,9 @@ final class CppOperations {
                       0L,
                       values.of(inputs.parameter(list.parameter()).id(), name),
                       1L,
-                      new ScenarioValue.Scalar(Long.toString(count)))));
+                      new ScenarioValue.Scalar(Integer.toString(selection.count(argument))))));
       case CppArgument.Composite it -> {
+        long selected = selection.value(it);
         SortedMap<Long, ScenarioValue> parts = new TreeMap<>();
         it.composed()
             .used(selected)
@@ -180,29 +178,17 @@ final class CppOperations {
         yield new ScenarioValue.Composed(it.composed().form(selected), parts);
       }
       case CppArgument.Callback it ->
-          selected == 1 ? new ScenarioValue.Null() : new ScenarioValue.Callback(it.stub().owner());
+          selection.isEmpty(it)
+              ? new ScenarioValue.Null()
+              : new ScenarioValue.Callback(it.stub().owner());
       case CppArgument.Shared it -> made(it.instance(), false);
       case CppArgument.Self it -> made(it.instance(), false);
-      case Instance it ->
-          made(
-              it.same() >= 0 && selected == Instance.SAME ? it.same() : it.id(),
-              it.passing().use() == CppArgument.Use.ADDRESS);
+      case Instance it -> made(selection.passed(it), it.passing().use() == CppArgument.Use.ADDRESS);
     };
   }
 
   private ScenarioValue made(int instance, boolean address) {
     String name = objects.get(instance);
     return name == null ? new ScenarioValue.Null() : new ScenarioValue.Made(name, address);
-  }
-
-  private Optional<CppCall> chosen(CppArgument.Step step) {
-    return step.chosen(selected(step.selector()))
-        .filter(call -> !entry.omitted().contains(call.id()));
-  }
-
-  private long selected(int selector) {
-    return selector < 0
-        ? 0
-        : inputs.values().get(inputs.parameter(selector).id()).bits(0, Byte.SIZE);
   }
 }

@@ -16,7 +16,6 @@ import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.scenario.Scenario.Operation;
 
@@ -35,7 +34,7 @@ final class CppSelectors {
 
   private CppSelectors(Scenario scenario, FunctionInfo function) {
     this.function = function;
-    this.entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
+    this.entry = function.entry().orElseThrow();
     this.operations = new ArrayList<>(scenario.operations());
   }
 

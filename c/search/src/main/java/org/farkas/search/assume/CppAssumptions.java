@@ -11,7 +11,6 @@ import org.farkas.search.UnitCode;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
-import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
@@ -51,12 +50,12 @@ final class CppAssumptions {
    */
   static List<Assumption> of(FunctionInfo unit, Set<String> stubs) {
     Set<Assumption> all = new LinkedHashSet<>();
-    unit.cpp().flatMap(CppFunction::entry).stream()
+    unit.entry().stream()
         .flatMap(entry -> entry.instances().stream())
         .filter(each -> each.beyond().isEmpty())
         .filter(each -> each.recipes().stream().anyMatch(CppAssumptions::isOfClass))
         .forEach(each -> all.add(objects(each)));
-    if (unit.cpp().flatMap(CppFunction::entry).stream()
+    if (unit.entry().stream()
         .flatMap(entry -> entry.unit().arguments().stream())
         .anyMatch(CppAssumptions::isOfLibrary)) {
       all.add(

@@ -34,8 +34,8 @@ import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.Played;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
+import org.farkas.testcase.calls.SelectedCalls;
 import org.farkas.testcase.cpp.CppObstacles;
-import org.farkas.testcase.cpp.PrivateInputs;
 import org.farkas.trace.Trace;
 
 /**
@@ -416,7 +416,12 @@ public final class Confirmer {
         concrete.end() instanceof PathEnd.Cut cut && cut.limit() == PathEnd.Limit.STOPPED;
     boolean unwritable =
         !task.source().testsAbnormalRuns() && CppObstacles.of(inputs, run).isPresent();
-    boolean lastResort = undefined || !faithful || PrivateInputs.setsMembers(inputs);
+    boolean lastResort =
+        undefined
+            || !faithful
+            || SelectedCalls.of(task.source(), inputs)
+                .filter(SelectedCalls::setsPrivateMembers)
+                .isPresent();
     if (!keep && (stopped || unwritable || lastResort)) {
       reserve.hold(
           new Candidate(-1, inputs, run, unknown, usable, Optional.empty())

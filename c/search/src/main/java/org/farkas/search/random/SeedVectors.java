@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -16,6 +17,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
+import org.farkas.source.CppEntry;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputLayout;
@@ -28,7 +30,7 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
-import org.farkas.testcase.calls.EarlierCalls;
+import org.farkas.testcase.calls.SelectedCalls;
 
 /**
  * Cheap candidates: a few regular ones (all zero, all one, extremes, full arrays of zeros), then
@@ -85,7 +87,7 @@ public final class SeedVectors {
 
   private CursorSeeds cursors;
 
-  private List<CppArgument.Step> earlierCalls = List.of();
+  private Optional<CppEntry> entry = Optional.empty();
   private int produced;
 
   /**
@@ -156,8 +158,7 @@ public final class SeedVectors {
             random -> StreamSeeds.of(task, random),
             seed);
     seeds.cursors = new CursorSeeds(layout, guess.kin());
-    seeds.earlierCalls = EarlierCalls.of(task.function());
-
+    seeds.entry = task.function().entry();
     return seeds;
   }
 
@@ -223,19 +224,21 @@ public final class SeedVectors {
     InputVector vector = streams.with(InputVector.of(layout, values), this::contents);
     return MainArguments.of(layout)
         .map(arguments -> arguments.with(vector, index == 0 ? 1 : random.nextInt(MOST_ARGUMENTS)))
-        .orElseGet(() -> withFewCalls(vector, index));
+        .or(() -> entry.map(it -> withFewCalls(new SelectedCalls(it, vector), index)))
+        .orElse(vector);
   }
 
   /** Few calls make short tests. */
-  private InputVector withFewCalls(InputVector vector, int index) {
-    InputVector result = vector;
-    for (CppArgument.Step step : earlierCalls) {
+  private InputVector withFewCalls(SelectedCalls given, int index) {
+    SelectedCalls result = given;
+    for (CppArgument.Step step : given.entry().earlierSteps()) {
       boolean calls = index >= WITHOUT_CALLS && random.nextBoolean();
       result =
-          EarlierCalls.choosing(
-              step, result, calls ? 1 + random.nextInt(step.choices().size()) : 0);
+          calls
+              ? result.with(step, 1 + random.nextInt(step.choices().size()))
+              : result.without(step);
     }
-    return result;
+    return result.inputs();
   }
 
   /** What a stream holds that a function without source gives. */

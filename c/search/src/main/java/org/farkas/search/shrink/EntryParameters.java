@@ -14,14 +14,12 @@ import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
-import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
-import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.calls.InputRole;
+import org.farkas.testcase.calls.SelectedCalls;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
 public final class EntryParameters {
 
   private final InputVector inputs;
-  private final Optional<CppEntry> entry;
+  private final Optional<SelectedCalls> selection;
 
   /** By the index of a parameter, the id of its object. */
   private final Map<Integer, Integer> objects = new HashMap<>();
@@ -44,28 +42,24 @@ public final class EntryParameters {
   /** The selectors and lengths that the entry reads, also those without a choice. */
   private final Map<Integer, InputRole> roles = new HashMap<>();
 
-  private final List<Integer> pointless = new ArrayList<>();
+  private final List<Step> pointless = new ArrayList<>();
   private final Set<Integer> outputs = new HashSet<>();
 
   /** Inputs of other entries than those of C++ have no selectors. */
   public EntryParameters(SourceModel source, InputVector inputs) {
     this.inputs = inputs;
-    this.entry =
-        source
-            .function(inputs.layout().function())
-            .flatMap(FunctionInfo::cpp)
-            .flatMap(CppFunction::entry);
+    this.selection = SelectedCalls.of(source, inputs);
     for (InputObject each : inputs.layout().objects()) {
       if (each.origin() instanceof InputObject.Parameter(int index)) {
         objects.put(index, each.id());
       }
     }
-    entry.ifPresent(it -> add(it.unit()));
+    selection.ifPresent(it -> add(it.entry().unit()));
   }
 
   /** Whether the inputs are those of a C++ entry. */
   public boolean isEntry() {
-    return entry.isPresent();
+    return selection.isPresent();
   }
 
   /** The values, and the selectors that have a choice. The unit's own arguments are first. */
@@ -111,8 +105,8 @@ public final class EntryParameters {
     };
   }
 
-  /** The selectors of calls such as {@code init()} that go to a fake, or repeat the unit. */
-  List<Integer> pointlessCalls() {
+  /** The steps with calls such as {@code init()} that go to a fake, or repeat the unit. */
+  List<Step> pointlessCalls() {
     return pointless;
   }
 
@@ -127,13 +121,13 @@ public final class EntryParameters {
         if (it.passing().nullable()) {
           values.add((long) Instance.NULL);
         }
-        it.chosen(select(it.selector(), values)).ifPresent(this::add);
+        note(it.selector(), values);
+        selected().recipe(it).ifPresent(this::add);
       }
       default -> {
         use(argument.parameter());
-        argument
-            .parts(select(argument.selector(), upTo(argument.alternatives() - 1)))
-            .forEach(this::add);
+        note(argument.selector(), upTo(argument.alternatives() - 1));
+        selected().parts(argument).forEach(this::add);
         if (argument instanceof CppArgument.Length || argument instanceof CppArgument.Listed) {
           roles.replace(objects.get(argument.selector()), InputRole.LENGTH);
         }
@@ -145,29 +139,27 @@ public final class EntryParameters {
     Step construction = recipe.construction();
     List<Long> constructors = upTo(construction.choices().size());
     constructors.remove(1); // 0 means the first, too
-    add(
-        construction
-            .chosen(select(construction.selector(), constructors))
-            .orElse(construction.choices().getFirst()));
+    note(construction.selector(), constructors);
+    add(selected().construction(recipe));
     for (Step step : recipe.preparation()) {
-      List<Long> values = step.usual() ? List.of() : upTo(step.choices().size());
-      Optional<CppCall> call = step.chosen(select(step.selector(), values));
+      note(step.selector(), step.usual() ? List.of() : upTo(step.choices().size()));
+      Optional<CppCall> call = selected().call(step);
       int before = used.size();
       call.ifPresent(this::add);
       if (call.filter(it -> it.form() == CppCall.Form.ASSIGNMENT).isPresent() && isOutput(recipe)) {
         outputs.addAll(used.subList(before, used.size()));
       }
-      String unit = entry.orElseThrow().unit().callee();
+      String unit = selected().entry().unit().callee();
       if (step.usual()
           && step.selector() >= 0
           && call.filter(it -> recipe.fake() || it.callee().equals(unit)).isPresent()) {
-        pointless.add(objects.get(step.selector()));
+        pointless.add(step);
       }
     }
   }
 
   private boolean isOutput(Recipe recipe) {
-    CppCall unit = entry.orElseThrow().unit();
+    CppCall unit = selected().entry().unit();
     return unit.arguments().stream()
         .skip(unit.hasReceiver() ? 1 : 0)
         .anyMatch(
@@ -188,17 +180,20 @@ public final class EntryParameters {
         .ifPresent(used::add);
   }
 
-  /** Returns the selector's value. One without a choice does not count as used. */
-  private long select(int selector, List<Long> values) {
+  private SelectedCalls selected() {
+    return selection.orElseThrow();
+  }
+
+  /** Notes a selector and its values. One without a choice does not count as used. */
+  private void note(int selector, List<Long> values) {
     Integer object = objects.get(selector);
     if (object == null) {
-      return 0;
+      return;
     }
     roles.put(object, InputRole.SELECTOR);
     if (values.size() > 1 && choices.put(object, values) == null) {
       used.add(object);
     }
-    return inputs.values().get(object).bits(0, Byte.SIZE);
   }
 
   private static List<Long> upTo(int last) {

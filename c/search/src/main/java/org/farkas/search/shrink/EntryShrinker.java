@@ -7,7 +7,7 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.calls.EarlierCalls;
+import org.farkas.testcase.calls.SelectedCalls;
 import org.jspecify.annotations.NullMarked;
 
 /** Removes calls from a test that may be one of C++. */
@@ -18,15 +18,8 @@ public record EntryShrinker(SourceModel source, PlainValues plain, Predicate<Inp
    * Without needless calls on its objects, and with plain values for the calls that are not made.
    */
   public InputVector withFewerCalls(InputVector inputs) {
-    InputVector best = inputs;
-    for (CppArgument.Step step :
-        source.function(inputs.layout().function()).map(EarlierCalls::of).orElse(List.of())) {
-      if (EarlierCalls.chosen(step, best).isPresent()) {
-        InputVector without = EarlierCalls.choosing(step, best, 0);
-        best = holds.test(without) ? without : best;
-      }
-    }
-    return withoutIdleValues(best);
+    return withoutIdleValues(
+        SelectedCalls.of(source, inputs).map(it -> without(it, it.earlierSteps())).orElse(inputs));
   }
 
   /** An entry has hundreds of such values, so they go in one step. */
@@ -49,16 +42,17 @@ public record EntryShrinker(SourceModel source, PlainValues plain, Predicate<Inp
 
   /** Without the calls such as {@code init()} that go to a fake, or repeat the unit. */
   public InputVector withoutPointlessCalls(InputVector inputs) {
-    InputVector best = inputs;
-    for (int selector : new EntryParameters(source, inputs).pointlessCalls()) {
-      InputVector without = skipping(best, selector);
-      best = holds.test(without) ? without : best;
-    }
-    return best;
+    List<CppArgument.Step> pointless = new EntryParameters(source, inputs).pointlessCalls();
+    return SelectedCalls.of(source, inputs).map(it -> without(it, pointless)).orElse(inputs);
   }
 
-  private static InputVector skipping(InputVector inputs, int selector) {
-    return inputs.withValue(
-        selector, inputs.values().get(selector).withBits(0, Byte.SIZE, CppArgument.Step.SKIP));
+  /** Without the calls of those steps that the test does not need. */
+  private InputVector without(SelectedCalls given, List<CppArgument.Step> steps) {
+    SelectedCalls best = given;
+    for (CppArgument.Step step : steps) {
+      SelectedCalls fewer = best.without(step);
+      best = holds.test(fewer.inputs()) ? fewer : best;
+    }
+    return best.inputs();
   }
 }

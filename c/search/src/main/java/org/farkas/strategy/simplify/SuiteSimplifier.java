@@ -46,7 +46,6 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.Played;
-import org.farkas.testcase.calls.EarlierCalls;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceReader;
@@ -136,7 +135,7 @@ public final class SuiteSimplifier {
     this.reader = new TraceReader(task.source());
     this.mutants = new BoundaryMutants(task.with(this.budget));
     this.plain = new PlainValues(task.options());
-    this.preparesObjects = !EarlierCalls.of(task.function()).isEmpty();
+    this.preparesObjects = task.function().hasEarlierCalls();
     task.ledger().pairs().forEach(pair -> decisions.add(pair.decision()));
     for (Target target : task.ledger().targets()) {
       OpenLabels.decision(task.source(), target.label()).ifPresent(decisions::add);

@@ -16,7 +16,6 @@ import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.entries.Preparation;
@@ -137,8 +136,7 @@ final class CallerValues {
     return Stream.of(
         new Call(
             unit,
-            unit.cpp()
-                .flatMap(CppFunction::entry)
+            unit.entry()
                 .map(CppEntry::unit)
                 .map(
                     call ->

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.farkas.base.Resources;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.request.EmissionTest;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.cpp.ConsoleInput;
 import org.farkas.testcase.InputObject;
@@ -56,7 +55,7 @@ final class ConsoleText {
   }
 
   private static boolean hasStream(FunctionInfo function) {
-    return function.cpp().flatMap(CppFunction::entry).stream()
+    return function.entry().stream()
         .flatMap(entry -> entry.instances().stream())
         .flatMap(object -> object.recipes().stream())
         .anyMatch(recipe -> recipe.type().endsWith("stringstream"));

@@ -12,7 +12,6 @@ import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
-import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
@@ -23,12 +22,12 @@ import org.farkas.source.tree.Statement;
 import org.farkas.source.tree.Statement.Evaluation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.calls.SelectedCalls;
 
 /** The statements that build the objects of one test, in the order of its entry. */
 final class CppCalls {
-
   private final CppEntry entry;
-
+  private final SelectedCalls selection;
   private final CppObjects objects;
   final CppExpressions expressions;
   private final long lastCall;
@@ -61,11 +60,11 @@ final class CppCalls {
       BiFunction<CppCall, Expression, Statement> statement) {
     this.statement = statement;
     this.entry = function.entry().orElseThrow();
-
+    this.selection = new SelectedCalls(entry, objects.inputs());
     this.objects = objects;
     this.lastCall = lastCall;
     this.thrown = thrown;
-    this.expressions = new CppExpressions(function, objects);
+    this.expressions = new CppExpressions(function, objects, selection);
     this.lines = expressions.lines;
   }
 
@@ -115,25 +114,16 @@ final class CppCalls {
   }
 
   private void build(CppArgument argument) {
-    argument.parts(objects.selector(argument.selector())).forEach(this::build);
+    selection.parts(argument).forEach(this::build);
     if (argument instanceof Instance object && !ended()) {
-      expressions.recipe(object).ifPresent(recipe -> build(object, recipe));
+      selection.recipe(object).ifPresent(recipe -> build(object, recipe));
     }
   }
 
-  private Optional<CppCall> chosen(Step step) {
-    return step.chosen(objects.selector(step.selector()))
-        .filter(call -> !entry.omitted().contains(call.id()));
-  }
-
   private void build(Instance object, Recipe recipe) {
-    CppCall construction =
-        chosen(recipe.construction()).orElse(recipe.construction().choices().getFirst());
+    CppCall construction = selection.construction(recipe);
     List<CppCall> preparation = new ArrayList<>();
-
-    for (CppCall call :
-        recipe.preparation().stream().flatMap(step -> chosen(step).stream()).toList()) {
-
+    for (CppCall call : selection.preparation(recipe)) {
       // The plan of a stub that throws counts the calls of constructors, too.
       if (entry.idle().contains(call.id()) && thrown == 0) {
         unset.add(member(object, new Member(CppEntry.View.WHOLE, call.callee())));
@@ -188,7 +178,7 @@ final class CppCalls {
           .get(number.id())
           .equals(ObjectValue.zero(number.sizeBytes()));
     }
-    List<CppArgument> parts = argument.parts(objects.selector(argument.selector()));
+    List<CppArgument> parts = selection.parts(argument);
     return !parts.isEmpty() && parts.stream().allMatch(this::isZero);
   }
 }

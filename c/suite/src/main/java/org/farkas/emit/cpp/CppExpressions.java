@@ -38,6 +38,7 @@ import org.farkas.source.tree.Statement;
 import org.farkas.source.tree.Statement.Assignment;
 import org.farkas.source.tree.Statement.Declaration;
 import org.farkas.testcase.InputObject;
+import org.farkas.testcase.calls.SelectedCalls;
 
 /** The expressions for one test's calls and their arguments, and the variables that they name. */
 final class CppExpressions {
@@ -48,6 +49,7 @@ final class CppExpressions {
 
   private final CppFunction function;
   private final CppObjects objects;
+  private final SelectedCalls selection;
 
   /** The statements of the test so far; expressions may add to them. */
   final List<Statement> lines = new ArrayList<>();
@@ -64,13 +66,10 @@ final class CppExpressions {
   /** The fakes and callbacks that the test names. */
   final Set<String> doubles = new LinkedHashSet<>();
 
-  CppExpressions(CppFunction function, CppObjects objects) {
+  CppExpressions(CppFunction function, CppObjects objects, SelectedCalls selection) {
     this.function = function;
+    this.selection = selection;
     this.objects = objects;
-  }
-
-  Optional<Recipe> recipe(Instance object) {
-    return object.chosen(objects.selector(object.selector()));
   }
 
   /** The statement that declares a variable with the value of an argument. */
@@ -96,7 +95,7 @@ final class CppExpressions {
       case CppArgument.Reference it -> objects.reference(it, exact);
       case CppArgument.Text it -> string(it.type(), objects.text(it.parameter()), exact);
       case CppArgument.Length it ->
-          new Text(CppValues.exactly(it.type(), Integer.toString(count(it)), exact));
+          new Text(CppValues.exactly(it.type(), Integer.toString(selection.count(it)), exact));
       case CppArgument.Listed it -> listed(it, exact, slot);
       case CppArgument.Composite it -> composed(it.composed(), exact, slot);
       case CppArgument.Shared it -> Objects.requireNonNull(variables.get(it.instance()));
@@ -106,20 +105,13 @@ final class CppExpressions {
     };
   }
 
-  private int count(CppArgument array) {
-    int capacity = array.alternatives() - 1;
-    return array.selector() < 0
-        ? capacity
-        : (int) Math.min(capacity, objects.selector(array.selector()));
-  }
-
   private static Expression string(String type, String literal, boolean exact) {
     return new Text(
         exact ? "%s(%s)".formatted(type, literal.equals("\"\"") ? "" : literal) : literal);
   }
 
   private Expression listed(CppArgument.Listed list, boolean exact, ValueSlot slot) {
-    int count = count(list);
+    int count = selection.count(list);
     if (!list.text()) {
       return Expression.wrapped(
           list.type() + "{",
@@ -135,7 +127,7 @@ final class CppExpressions {
 
   /** A form that starts with a part has the type of that part. */
   private Expression composed(CppArgument.Composed value, boolean exact, ValueSlot slot) {
-    long selected = objects.selector(value.selector());
+    long selected = selection.value(value);
     String shape = value.text(selected, (_, _) -> HOLE);
     boolean sum = shape.equals(HOLE + " + " + HOLE);
     boolean open = exact && (shape.equals(HOLE) || sum);
@@ -186,7 +178,7 @@ final class CppExpressions {
   }
 
   private Expression callback(CppArgument.Callback callback, boolean exact) {
-    boolean empty = objects.selector(callback.selector()) == 1;
+    boolean empty = selection.isEmpty(callback);
     if (!empty) {
       doubles.add(callback.stub().owner());
     }
@@ -196,14 +188,14 @@ final class CppExpressions {
 
   private Expression instance(Instance object, boolean exact) {
     CppArgument.Passing passing = object.passing();
-    boolean same = object.same() >= 0 && objects.selector(object.selector()) == Instance.SAME;
-    Name name = variables.get(same ? object.same() : object.id());
+    Name name = variables.get(selection.passed(object));
     if (name == null && !passing.owner().isEmpty()) {
       name = new Name(objects.fresh(object.name(), object.type()));
       variables.put(object.id(), name);
       lines.add(new Declaration(new Text(passing.owner()), name.name(), new Text("")));
     }
-    boolean derived = recipe(object).filter(it -> !it.type().equals(object.type())).isPresent();
+    boolean derived =
+        selection.recipe(object).filter(it -> !it.type().equals(object.type())).isPresent();
     boolean converted = exact && derived && passing.owner().isEmpty();
     boolean constant = exact && passing.parameterType().startsWith("const ");
     Expression value =

@@ -151,11 +151,6 @@ public record CppSuite(
         : "\nint farkas_main() __asm__(\"main\");\nint farkas_main() {\n";
   }
 
-  /** The program for GoogleTest, without gMock. */
-  public CppProgram googleTest() {
-    return googleTest(false);
-  }
-
   /**
    * The program for GoogleTest.
    *

@@ -13,7 +13,6 @@ import org.farkas.emit.request.SuiteParts;
 import org.farkas.plan.TestPlanner;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -49,7 +48,7 @@ public final class CppTestBody {
     SourceModel source = context.source();
     this.test = test;
     this.function = source.function(test.inputs().layout().function()).orElseThrow();
-    this.entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
+    this.entry = function.entry().orElseThrow();
     this.objects =
         new CppObjects(
             test.inputs(),

@@ -31,7 +31,7 @@ import org.farkas.source.tree.Statement.Block;
 import org.farkas.source.tree.Statement.Check;
 import org.farkas.source.tree.Statement.Declaration;
 import org.farkas.source.tree.Statement.Evaluation;
-import org.farkas.testcase.cpp.PrivateInputs;
+import org.farkas.testcase.calls.SelectedCalls;
 
 /** A test as it stands in a suite. */
 record SuiteStatements(CppScenario test) {
@@ -164,7 +164,7 @@ record SuiteStatements(CppScenario test) {
 
   private List<String> comments() {
     List<String> comments = new ArrayList<>(test.emitted.comments());
-    if (PrivateInputs.usedBy(test.emitted.inputs(), test.context.source())) {
+    if (new SelectedCalls(test.entry, test.emitted.inputs()).needsPrivateAccess()) {
       comments.add("Private access: public calls may never lead to this state.");
     }
     return comments;

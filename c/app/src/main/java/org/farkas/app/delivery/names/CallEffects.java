@@ -22,7 +22,6 @@ import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -36,9 +35,9 @@ import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
-import org.farkas.testcase.calls.EarlierCalls;
 import org.farkas.testcase.calls.PreparedInputs;
 import org.farkas.testcase.calls.Repetitions;
+import org.farkas.testcase.calls.SelectedCalls;
 import org.jspecify.annotations.NullMarked;
 
 /** Says what the unit does in a run of C or C++, for a test's name. */
@@ -74,8 +73,7 @@ final class CallEffects {
 
   /** The last call before that of the unit. */
   Optional<String> setUp() {
-    return unit.cpp()
-        .flatMap(CppFunction::entry)
+    return unit.entry()
         .flatMap(this::lastPreparation)
         .or(
             () ->
@@ -149,7 +147,7 @@ final class CallEffects {
   }
 
   private Optional<String> result(ObjectValue returned) {
-    Optional<CppEntry> entry = unit.cpp().flatMap(CppFunction::entry);
+    Optional<CppEntry> entry = unit.entry();
     if (entry.isPresent()) {
       return result(entry.get(), returned);
     }
@@ -275,7 +273,7 @@ final class CallEffects {
 
   /** What a constructor, destructor or method of C++ does if it returns no number. */
   private Optional<String> effectOnObject() {
-    CppEntry entry = unit.cpp().flatMap(CppFunction::entry).orElse(null);
+    CppEntry entry = unit.entry().orElse(null);
     ObjectValue returned = run.returned().orElse(null);
     if (entry == null || returned == null) {
       return Optional.empty();
@@ -383,7 +381,7 @@ final class CallEffects {
     }
     return object.recipes().getFirst().preparation().reversed().stream()
         .filter(CppArgument.Step::isEarlier)
-        .flatMap(step -> EarlierCalls.chosen(step, inputs).stream())
+        .flatMap(step -> new SelectedCalls(entry, inputs).call(step).stream())
         .findFirst()
         .map(CppCall::callee);
   }

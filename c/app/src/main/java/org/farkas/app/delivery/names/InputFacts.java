@@ -26,7 +26,6 @@ import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
@@ -233,7 +232,7 @@ final class InputFacts {
       return Optional.of("callback");
     }
     return unit.cpp().isPresent()
-        ? unit.cpp().flatMap(CppFunction::entry).flatMap(it -> CallEffects.callee(it, symbol))
+        ? unit.entry().flatMap(it -> CallEffects.callee(it, symbol))
         : source.function(symbol).map(FunctionInfo::spelling);
   }
 

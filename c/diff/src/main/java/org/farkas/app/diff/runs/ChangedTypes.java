@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.farkas.search.shrink.InputCell;
 import org.farkas.source.CType;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.scenario.Scenario;
@@ -93,7 +92,7 @@ public final class ChangedTypes {
   }
 
   private static Optional<String> result(FunctionInfo function) {
-    return function.cpp().flatMap(CppFunction::entry).map(it -> it.effects().resultType());
+    return function.entry().map(it -> it.effects().resultType());
   }
 
   private void members(CType.Record before, CType.Record after) {

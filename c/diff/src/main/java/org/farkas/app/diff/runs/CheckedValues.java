@@ -15,7 +15,6 @@ import org.farkas.plan.TestPlan;
 import org.farkas.report.DiffReport.Kind;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
@@ -149,7 +148,7 @@ final class CheckedValues {
       add(Behaviour.RESULT, entry.type().result(), 0, memory);
       return;
     }
-    for (CppEntry.View view : entry.cpp().flatMap(CppFunction::entry).orElseThrow().result()) {
+    for (CppEntry.View view : entry.entry().orElseThrow().result()) {
       CType.Field field = CppFacts.member(entry, view.member());
       if (view.guard().isEmpty()) {
         add(

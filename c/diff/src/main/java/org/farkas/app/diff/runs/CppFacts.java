@@ -15,7 +15,6 @@ import org.farkas.report.DiffReport.Kind;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.tree.Expression;
 import org.farkas.testcase.InputVector;
@@ -35,7 +34,7 @@ record CppFacts(FunctionInfo function, InputVector inputs, NativeRun run) {
   }
 
   private CppEntry entry() {
-    return function.cpp().flatMap(CppFunction::entry).orElseThrow();
+    return function.entry().orElseThrow();
   }
 
   private long number(String name) {

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.search.UnitCode;
-import org.farkas.source.CppFunction;
 import org.farkas.source.VariableInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -74,10 +73,7 @@ final class SharedState {
   }
 
   private static Optional<?> privateMembers(UnitCode unit) {
-    return unit.function()
-        .cpp()
-        .flatMap(CppFunction::entry)
-        .map(it -> it.effects().observers().state());
+    return unit.function().entry().map(it -> it.effects().observers().state());
   }
 
   private static Optional<VariableInfo> variable(UnitCode unit, String name) {

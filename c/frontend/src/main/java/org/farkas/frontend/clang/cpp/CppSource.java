@@ -56,7 +56,6 @@ import org.farkas.model.Mutant;
 import org.farkas.source.BuildDependence;
 import org.farkas.source.CompilerChoices;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Imports;
 import org.farkas.source.PointeeTypes;
@@ -295,10 +294,7 @@ public final class CppSource {
   private String entries(FileHarness harness) {
     StringBuilder text = new StringBuilder("\n");
     for (FunctionInfo function : units.functions()) {
-      function
-          .cpp()
-          .flatMap(CppFunction::entry)
-          .ifPresent(entry -> text.append(harness.write(function, entry)));
+      function.entry().ifPresent(entry -> text.append(harness.write(function, entry)));
     }
     return text.toString();
   }

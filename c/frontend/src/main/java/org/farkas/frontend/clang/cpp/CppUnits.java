@@ -395,7 +395,7 @@ final class CppUnits {
     if (function == null || !function.callable()) {
       return false;
     }
-    CppEntry entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
+    CppEntry entry = function.entry().orElseThrow();
     int id = call.isEmpty() ? entry.unit().id() : Integer.parseInt(call);
     // Clang reports an instance that does not compile only for its first use.
     Set<String> members =
@@ -415,7 +415,7 @@ final class CppUnits {
   }
 
   private void omitMembers(FunctionInfo function, Set<String> members) {
-    for (CppEntry entry : function.cpp().flatMap(CppFunction::entry).stream().toList()) {
+    for (CppEntry entry : function.entry().stream().toList()) {
       Map<Integer, String> calls = membersOfInstances(entry);
       calls.remove(entry.unit().id());
       calls.values().retainAll(members);

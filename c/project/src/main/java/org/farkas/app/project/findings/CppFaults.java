@@ -13,8 +13,7 @@ import org.farkas.source.CppEntry;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.cpp.HiddenAccess;
-import org.farkas.testcase.calls.EarlierCalls;
-import org.farkas.testcase.cpp.PrivateInputs;
+import org.farkas.testcase.calls.SelectedCalls;
 import org.jspecify.annotations.NullMarked;
 
 /** What a fault of a C++ function needs because of the objects and stubs that its test builds. */
@@ -56,7 +55,7 @@ record CppFaults(Finding finding, FunctionInfo unit, CppEntry entry) {
 
   /** A rank of 2, if it needs more than public constructors and a public call. */
   Optional<Rank> ofCalls(Machine machine) {
-    if (PrivateInputs.setsMembers(finding.inputs())) {
+    if (selection().setsPrivateMembers()) {
       return Optional.of(Rank.STATE);
     }
     if (HiddenAccess.isGenerated(entry.unit().callee())
@@ -68,7 +67,7 @@ record CppFaults(Finding finding, FunctionInfo unit, CppEntry entry) {
         !entry.instances().isEmpty()
             && is(UndefinedKind.NULL_DEREFERENCE, UndefinedKind.INDETERMINATE_VALUE);
     return Optional.of(Rank.ORDER)
-        .filter(_ -> unprepared || makesEarlierCalls() || isInSetUp(machine));
+        .filter(_ -> unprepared || !selection().earlierSteps().isEmpty() || isInSetUp(machine));
   }
 
   private static boolean isPosition(CppArgument argument) {
@@ -89,20 +88,11 @@ record CppFaults(Finding finding, FunctionInfo unit, CppEntry entry) {
             each ->
                 each.recipes().isEmpty()
                     ? entry.unit().arguments().contains(each)
-                    : each.passing().nullable() && selected(each) == CppArgument.Instance.NULL);
+                    : selection().isNull(each));
   }
 
-  private long selected(CppArgument.Instance object) {
-    if (object.selector() < 0) {
-      return 0;
-    }
-    int id = finding.inputs().parameter(object.selector()).id();
-    return finding.inputs().values().get(id).bits(0, Byte.SIZE);
-  }
-
-  private boolean makesEarlierCalls() {
-    return EarlierCalls.of(unit).stream()
-        .anyMatch(each -> EarlierCalls.chosen(each, finding.inputs()).isPresent());
+  private SelectedCalls selection() {
+    return new SelectedCalls(entry, finding.inputs());
   }
 
   /** Whether the fault is in a call that builds or destroys the unit's objects. */

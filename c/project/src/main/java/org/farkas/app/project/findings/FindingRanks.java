@@ -23,7 +23,6 @@ import org.farkas.report.ModuleReport.Rank;
 import org.farkas.search.Finding;
 import org.farkas.search.confirm.Faults;
 import org.farkas.source.CType;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.entries.Constructor;
 import org.farkas.source.entries.Preparation;
@@ -108,8 +107,7 @@ public final class FindingRanks {
         && !overflowsSize(finding, unit)) {
       return Rank.EXTREME;
     }
-    Optional<CppFaults> cpp =
-        unit.cpp().flatMap(CppFunction::entry).map(entry -> new CppFaults(finding, unit, entry));
+    Optional<CppFaults> cpp = unit.entry().map(entry -> new CppFaults(finding, unit, entry));
     Optional<Rank> ofInputs = cpp.flatMap(CppFaults::ofInputs);
     if (ofInputs.isPresent() || InvalidArguments.areNeededBy(finding, ordinary, machine)) {
       return ofInputs.orElse(Rank.INPUT);

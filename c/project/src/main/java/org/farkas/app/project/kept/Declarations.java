@@ -20,7 +20,6 @@ import org.farkas.app.committed.text.Piece;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.StubNames;
@@ -106,7 +105,7 @@ final class Declarations {
   }
 
   private static Optional<CppEntry> entry(FunctionInfo function) {
-    return function.cpp().flatMap(CppFunction::entry);
+    return function.entry();
   }
 
   private static Signature signature(FunctionInfo function) {

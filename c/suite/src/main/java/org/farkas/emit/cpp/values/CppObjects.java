@@ -109,24 +109,11 @@ public final class CppObjects {
   }
 
   public InputObject parameter(int index) {
-    return inputs.layout().objects().stream()
-        .filter(each -> each.origin().equals(new InputObject.Parameter(index)))
-        .findFirst()
-        .orElseThrow();
+    return inputs.parameter(index);
   }
 
   public InputVector inputs() {
     return inputs;
-  }
-
-  /** The literal for a number in a parameter that is a structure. */
-  public String literal(int parameter, CppValues.Leaf leaf) {
-    return values.literal(leaf, value(parameter(parameter)));
-  }
-
-  /** The value of a selector. */
-  public long selector(int index) {
-    return index < 0 ? 0 : value(parameter(index)).bits(0, Byte.SIZE);
   }
 
   public Expression reference(CppArgument.Reference argument, boolean exact) {

@@ -235,11 +235,6 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
         : "static_cast<%s>(%s)".formatted(own, value);
   }
 
-  /** Whether a literal is a truth value, or a number in digits. */
-  public static boolean isNumeral(String literal) {
-    return literal.matches("-?\\d[\\w.-]*|true|false");
-  }
-
   /** A statement with a list of values, on several lines if it is long. */
   public static String wrapped(String start, List<String> values, String end) {
     return Expression.wrapped(start, Expression.texts(values), end).text();
