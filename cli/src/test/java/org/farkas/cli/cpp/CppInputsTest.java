@@ -93,7 +93,7 @@ class CppInputsTest extends CppFixture {
             "hal_read_stub.writes",
             "EXPECT_CALLED_ONCE(hal_read_stub, 7, ",
             " hal_mode = 3;")
-        .containsPattern("FakeSensor_read_stub.returns\\((\\{[\\d, ]*)?41")
+        .containsPattern("FakeSensor_read_stub.returns\\(\\{?41")
         .doesNotContain("gtest", "unresolved-symbols");
   }
 

@@ -26,11 +26,13 @@ import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.entry.ImpossibleValues;
+import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.calls.Repetitions;
+import org.farkas.testcase.calls.SelectedCalls;
 import org.farkas.testcase.cpp.CppObstacles;
 import org.jspecify.annotations.NullMarked;
 
@@ -53,6 +55,9 @@ public final class SearchResults {
 
   /** The test calls no constructor. */
   private static final int ASSIGNED_STATE = 1;
+
+  /** For each call on a C++ object before the unit. */
+  private static final int EARLIER_CALL = 1;
 
   private SearchResults() {}
 
@@ -119,6 +124,10 @@ public final class SearchResults {
         .plan(ledger, decisions, lastResort, drawbacks, work.coverBudget(whole));
   }
 
+  private static int earlierCalls(InputVector inputs, SourceModel source) {
+    return SelectedCalls.of(source, inputs).map(it -> it.earlierSteps().size()).orElse(0);
+  }
+
   /** How much a reviewer would object to a test. */
   private static int drawback(Candidate test, StubFailures failures) {
     boolean built =
@@ -131,6 +140,7 @@ public final class SearchResults {
             : 0)
         + (isSilent(test.inputs(), test.run()) ? SILENT : 0)
         + (built ? 0 : ASSIGNED_STATE)
+        + EARLIER_CALL * earlierCalls(test.inputs(), failures.source())
         + (test.inputs().stop().none() ? 0 : SILENT);
   }
 

@@ -277,7 +277,10 @@ public final class UnitSearches {
     }
     if (millis > unit.code().preparationMillis() && unit.ledger() == task.ledger()) {
       Budget budget = finishing.slice(millis);
-      SuiteCompaction.run(unit.with(budget), confirmer, statistics);
+      // The solver would join several tests into one by calling the unit again.
+      boolean packs =
+          !minimisation.equals(Minimisation.DEFAULT) || !unit.function().hasEarlierCalls();
+      SuiteCompaction.run(unit.with(budget), confirmer, statistics, packs);
     }
   }
 

@@ -54,12 +54,19 @@ public final class SuiteCompaction {
     this.budget = task.budget();
   }
 
-  /** Works within the task's budget. */
-  public static void run(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+  /**
+   * Works within the task's budget.
+   *
+   * @param packs whether it also looks for inputs that cover several targets at once
+   */
+  public static void run(
+      UnitTask task, Confirmer confirmer, SolverStatistics statistics, boolean packs) {
     if (confirmer.candidates().size() > 1 && !task.budget().exhausted()) {
       SuiteCompaction compaction = new SuiteCompaction(task, confirmer, statistics);
       compaction.addMinimalRows();
-      compaction.packGoals();
+      if (packs) {
+        compaction.packGoals();
+      }
     }
   }
 
