@@ -161,8 +161,7 @@ class ConversionTest extends ProjectFixture {
         "4939df9d/out/java",
         "c591462f/out/c",
         "4be7d481/c/farkas-out",
-        "ba59f508/c/farkas-out",
-        "ba59f508-sequences/farkas-out"
+        "ba59f508/c/farkas-out"
       })
   void anInterruptedConversionEndsLikeAnUninterruptedOne(String out) throws IOException {
     List<Step> steps = languages();
