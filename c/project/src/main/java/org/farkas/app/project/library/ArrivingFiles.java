@@ -1,9 +1,7 @@
 package org.farkas.app.project.library;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,12 +15,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.farkas.app.ScratchFolder;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.base.Deadline;
-import org.farkas.library.engine.PlainObjects;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -50,7 +46,8 @@ final class ArrivingFiles implements AutoCloseable {
   /** Those that no caller has taken yet. */
   private final List<Batch> coming = new ArrayList<>();
 
-  private final Deque<Runnable> cleanUps = new ArrayDeque<>();
+  private final List<Runnable> cleanUps = new ArrayList<>();
+  private final List<ModuleSource> ordered = new ArrayList<>();
 
   private volatile boolean isClosed;
 
@@ -78,6 +75,7 @@ final class ArrivingFiles implements AutoCloseable {
    */
   List<LibraryFile> first(List<ModuleSource> sources, boolean opensEarly) {
     List<List<ModuleSource>> batches = batchesOf(sources);
+    batches.forEach(ordered::addAll);
     List<CompletableFuture<Optional<List<LibraryCompiler.Read>>>> readings = new ArrayList<>();
     for (List<ModuleSource> each : batches) {
       boolean isFirst = readings.size() < context.options().cores();
@@ -193,15 +191,14 @@ final class ArrivingFiles implements AutoCloseable {
     return take();
   }
 
-  /** Keeps the work on late files open until these are closed. */
-  PlainObjects closing(PlainObjects objects) {
-    cleanUps.push(objects::close);
-    return objects;
+  /** Ends some other work on the late files when these are closed. */
+  void whenClosed(Runnable cleanUp) {
+    cleanUps.add(cleanUp);
   }
 
-  ScratchFolder closing(ScratchFolder folder) {
-    cleanUps.push(folder::close);
-    return folder;
+  /** The order that the files have if none is late. */
+  Comparator<LibraryFile> order() {
+    return Comparator.comparingInt(it -> ordered.indexOf(it.source()));
   }
 
   /** Waits for the running compilers, so that they do not outlive their folders. */

@@ -3,12 +3,9 @@ package org.farkas.app.project.library;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -17,7 +14,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.Piece;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
@@ -26,12 +22,8 @@ import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.emit.frameworks.CatchStyle;
-import org.farkas.emit.frameworks.PlainCpp;
-import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.api.CppInterface;
 import org.farkas.frontend.clang.api.ParsedHeaders;
-import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Suggestions;
 import org.farkas.library.api.CppCallOrders;
 import org.farkas.library.api.LibraryApi;
@@ -39,21 +31,16 @@ import org.farkas.library.api.ProgramCall;
 import org.farkas.library.api.UsageExamples;
 import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.FaultSite;
-import org.farkas.library.engine.InstalledLibraries;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
-import org.farkas.library.engine.PlainObjects;
 import org.farkas.library.engine.ThunkObject;
-import org.farkas.library.text.CppStubs;
 import org.farkas.library.text.CppSupport;
 import org.farkas.library.text.InstalledText;
 import org.farkas.library.text.LibraryCalls;
 import org.farkas.library.text.LinkedCppSuite;
 import org.farkas.library.text.RowSheet;
-import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
-import org.farkas.source.language.Language;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -64,9 +51,6 @@ final class CppLibrary extends OpenLibrary {
   /** So many tests take as long to compile as the header of their framework. */
   private static final long TESTS_PER_FRAMEWORK = 200;
 
-  /** For a framework that this run has not compiled. */
-  private static final long FRAMEWORK_MILLIS = 3_500;
-
   final CppHeaders exposed;
   final Choices choices;
   final Optional<TestedMain> main;
@@ -75,32 +59,16 @@ final class CppLibrary extends OpenLibrary {
   private final Optional<ArrivingFiles> late;
 
   /** Compiles the late files for the trial. */
-  private final Optional<PlainObjects> latePlain;
+  private final Optional<CppPlainObjects.Running> latePlain;
 
   private final List<String> meterFlags;
   private final Map<String, String> uncallable = new TreeMap<>();
-  private final Map<SuiteBuild.Part, String> plainObjects = new HashMap<>();
+  private final CppPlainObjects plain = new CppPlainObjects(this);
   private final MarkedHeaders markedHeaders;
-  private final Framework framework;
+  private final CppFramework framework;
   private final long openingMillis;
-  private Linked linked;
+  private CppLinkage linked;
   private @Nullable LibraryVariation variation;
-
-  /**
-   * The files that it has so far, as one program.
-   *
-   * @param measured what the instrumented suite is linked with
-   * @param installed the flags for the shared libraries of this machine that it calls
-   */
-  record Linked(
-      LibraryProgram program,
-      LibraryProgram measured,
-      Set<String> externals,
-      List<String> installed,
-      LinkedCppSuite suite) {}
-
-  /** A framework, and how long its header takes to compile. */
-  private record Framework(Optional<TestFramework> kind, long millis) {}
 
   /**
    * What its tests may call.
@@ -140,13 +108,8 @@ final class CppLibrary extends OpenLibrary {
         choices.surroundings.runsMain() ? TestedMain.in(own, unit, context) : Optional.empty();
     choices.surroundings.linked().forEach(it -> files.add(it.withoutMarks()));
     List<LateBatch> coming = context.map(lateBatches(), it -> LateBatch.of(it, context));
-    this.latePlain =
-        late.map(
-            it ->
-                it.closing(
-                    compilePlain(
-                        plainSources(coming),
-                        it.closing(ScratchFolder.createIn(context.layout().resolve(""))))));
+    this.latePlain = late.map(_ -> plain.start(coming));
+    latePlain.ifPresent(it -> late.orElseThrow().whenClosed(it::close));
     List<Path> ofFixtures = choices.fixtures.stream().map(LibraryOptions.Fixture::file).toList();
     CppHeaders chosen =
         choices.headers.isPresent()
@@ -162,7 +125,7 @@ final class CppLibrary extends OpenLibrary {
     }
     DebugLog.log("the headers of %s are read", unit);
     files.removeIf(it -> exposed.has(context.root().resolve(it.source().file())));
-    CppInterface declared = withFixtures(read.declared(), choices.fixtures);
+    CppInterface declared = UserCalls.withFixtures(read.declared(), choices.fixtures);
     this.examples =
         new UsageExamples(
             declared.calls().stream()
@@ -170,13 +133,14 @@ final class CppLibrary extends OpenLibrary {
                 .collect(Collectors.toSet()),
             declared.constants().keySet());
     texts.callers().forEach(examples::read);
-    try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
-        Background<Framework> found =
-            Background.start("framework", () -> framework(choices.storedFramework));
-        PlainObjects plain = compilePlain(plainSources(), beside)) {
+    try (Background<CppFramework> found =
+            Background.start(
+                "framework", () -> CppFramework.of(choices.storedFramework, options, context));
+        CppPlainObjects.Running compilers = plain.start()) {
       this.thunks =
           ThunkObject.compile(
-              withMain(declared.without(restricted(declared, choices.wanted))),
+              withMain(
+                  declared.without(UserCalls.restricted(this, coming, declared, choices.wanted))),
               examples,
               markedHeaders.forThunks(
                   late.map(it -> it.slots)
@@ -195,8 +159,8 @@ final class CppLibrary extends OpenLibrary {
       this.framework = found.result();
       this.openingMillis = context.whole().nowMillis() - startMillis;
       late.ifPresent(it -> add(it.take()));
-      this.linked = link();
-      keep(plain);
+      this.linked = CppLinkage.of(this, thunks.object(), framework.kind());
+      compilers.finish();
     }
   }
 
@@ -211,87 +175,31 @@ final class CppLibrary extends OpenLibrary {
     joining.stream()
         .filter(it -> !exposed.has(context.root().resolve(it.source().file())))
         .forEach(files::add);
+    // A later run has all files from the start, and its build must name them in the same order.
+    late.ifPresent(
+        it -> files.sort(Comparator.comparing(LibraryFile::hasMain).thenComparing(it.order())));
     joining.forEach(it -> DebugLog.log("%s joins %s", LibraryCompiler.names(it.sources()), unit));
     return !joining.isEmpty();
   }
 
-  private void keep(PlainObjects plain) {
-    plainObjects.putAll(plain.finished(sources()));
-  }
-
   /** Whether it has all its files, and their objects for the trial. */
   boolean isComplete() {
-    return lateBatches().isEmpty() && plainObjects.keySet().containsAll(sources());
+    return lateBatches().isEmpty() && plain.areComplete();
   }
 
   /** Waits for its late files, and links them too. */
   void complete() throws IOException {
     if (add(late.map(ArrivingFiles::rest).orElse(List.of()))) {
-      linked = link();
+      linked = CppLinkage.of(this, thunks.object(), framework.kind());
     }
-    latePlain.ifPresent(this::keep);
+    latePlain.ifPresent(CppPlainObjects.Running::finish);
     // A file that turns out to have a main function needs other flags.
-    List<PlainObjects.Source> missing =
-        plainSources().stream().filter(it -> !plainObjects.containsKey(it.part())).toList();
-    try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""));
-        PlainObjects plain = compilePlain(missing, beside)) {
-      keep(plain);
+    try (CppPlainObjects.Running compilers = plain.start()) {
+      compilers.finish();
     }
   }
 
-  private PlainObjects compilePlain(List<PlainObjects.Source> sources, ScratchFolder beside) {
-    return compile(
-        SuiteBuild.ofCpp(unit + ".cpp", flagsOfSuite(), sources(), List.of(), false)
-            .with(toolchain),
-        sources,
-        beside.path());
-  }
-
-  private Linked link() throws IOException {
-    List<LibraryObject> objects =
-        Stream.concat(files.stream().map(LibraryFile::compiled), Stream.of(thunks.object()))
-            .toList();
-    Set<String> externals = Externals.of(objects.stream().map(LibraryObject::symbols).toList());
-    List<String> installed = new ArrayList<>();
-    Set<String> undefined = undefined(externals, installed);
-    if (!undefined.isEmpty() && installed.addAll(InstalledLibraries.flagsFor(undefined))) {
-      undefined = undefined(undefined, installed);
-    }
-    CppStubs stubs = choices.surroundings.stubsFor(externals);
-    Map<String, String> replacements = Externals.ofCpp(externals, undefined, stubs.bySymbol());
-    LibraryProgram program =
-        new LibraryProgram(
-            objects, replacements, Language.CPP, linkFlags(installed), context.newFolder());
-    // Stored suites number the stubs for their sources first.
-    List<String> missing =
-        undefined.stream()
-            .sorted(
-                Comparator.comparing(
-                        (String it) ->
-                            files.stream().noneMatch(file -> file.symbols().needed().contains(it)))
-                    .thenComparing(it -> it))
-            .toList();
-    DebugLog.log(
-        "%s has %d operations from %d headers; it calls %s",
-        unit, api().operations().size(), exposed.headers().size(), replacements.keySet());
-    return new Linked(
-        program,
-        // The variables of the sources must exist once, so the suite's own marked copy replaces the
-        // thunks.
-        isInternal() ? program.without(thunks.object(), context.newFolder()) : program,
-        externals,
-        installed,
-        new LinkedCppSuite(
-            unit,
-            isInternal(),
-            framework.kind(),
-            exposed.preamble(context.tests()::relativize),
-            context.tests().relativize(context.root()) + "/",
-            missing,
-            stubs));
-  }
-
-  Linked linked() {
+  CppLinkage linked() {
     return linked;
   }
 
@@ -306,14 +214,14 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   Map<String, String> stubs() {
-    Map<String, String> all = new TreeMap<>(linked.suite.systemStubs().bySymbol());
+    Map<String, String> all = new TreeMap<>(linked.suite().systemStubs().bySymbol());
     main.ifPresent(_ -> all.put("main", Externals.MAIN));
     return all;
   }
 
   @Override
   boolean gainsStubs() {
-    return choices.surroundings.lacksAny(linked.suite.systemStubs());
+    return choices.surroundings.lacksAny(linked.suite().systemStubs());
   }
 
   private void noteUncallable(CppInterface declared) {
@@ -343,63 +251,6 @@ final class CppLibrary extends OpenLibrary {
         context);
   }
 
-  private static CppInterface withFixtures(
-      CppInterface all, List<LibraryOptions.Fixture> fixtures) {
-    for (LibraryOptions.Fixture each : fixtures) {
-      if (all.calls().stream().noneMatch(it -> it.name().equals(each.function()))) {
-        throw LibraryProgram.failure(
-            "%s has no function %s that a test can call; correct the fixtures"
-                .formatted(each.file(), each.function()));
-      }
-    }
-    return all.withFixtures(
-        fixtures.stream().map(LibraryOptions.Fixture::function).collect(Collectors.toSet()));
-  }
-
-  private Set<CppInterface.Call> restricted(
-      CppInterface declared, Predicate<CppInterface.Call> wanted) {
-    Map<String, ModuleSource> definers = new TreeMap<>();
-    for (LibraryFile file : own) {
-      for (var function : file.measured().map(it -> it.model().functions()).orElse(List.of())) {
-        definers.putIfAbsent(
-            function.qualifiedName(),
-            file.sources().stream()
-                .filter(it -> Path.of(function.where().file()).endsWith(it.file()))
-                .findFirst()
-                .orElse(file.source()));
-      }
-    }
-    return declared.calls().stream()
-        .filter(
-            it ->
-                !wanted.test(it)
-                    || !isUnrestricted(
-                        it.name(),
-                        definers.containsKey(it.name())
-                            ? Stream.of(definers.get(it.name()))
-                            : lateBatches().stream().flatMap(List::stream)))
-        .collect(Collectors.toSet());
-  }
-
-  /** GoogleTest is the default where it is installed. */
-  private Framework framework(Optional<String> stored) {
-    if (options.format().filter(CatchStyle.class::isInstance).isPresent()) {
-      return new Framework(options.format().map(TestFramework.class::cast), FRAMEWORK_MILLIS);
-    } else if (options.format().filter(PlainCpp.class::isInstance).isPresent()) {
-      return new Framework(Optional.empty(), 0);
-    } else if (stored.isPresent() && options.format().isEmpty()) {
-      return new Framework(TestFramework.named(stored.get()), FRAMEWORK_MILLIS);
-    }
-    long startMillis = context.whole().nowMillis();
-    Optional<TestFramework> installed =
-        TestFramework.named("googletest")
-            .filter(
-                it ->
-                    FrameworkLibrary.find(it, List.of(), context.tests(), context.scratch())
-                        .isPresent());
-    return new Framework(installed, context.whole().nowMillis() - startMillis);
-  }
-
   /** Frameworks and the supporting code need C++14. */
   private static List<String> forTests(List<String> flags) {
     return flags.stream()
@@ -422,24 +273,25 @@ final class CppLibrary extends OpenLibrary {
   Optional<SuiteText> withoutStaleStubs(SuiteText committed) {
     return Optional.of(committed)
         .filter(
-            it -> gainsStubs() || it.support().map(Piece::text).anyMatch(linked.suite::isStaleStub))
+            it ->
+                gainsStubs() || it.support().map(Piece::text).anyMatch(linked.suite()::isStaleStub))
         .map(it -> it.map(piece -> LinkedCppSuite.isStub(piece.text()) ? "" : piece.text()));
   }
 
   @Override
   List<String> unchangedObjects() {
-    return sources().stream().map(it -> Objects.requireNonNull(plainObjects.get(it))).toList();
+    return plain.all();
   }
 
   @Override
   List<String> meter() {
-    return linked.program.meter(_ -> false);
+    return linked.program().meter(_ -> false);
   }
 
   @Override
   SuiteBuild measuring(SuiteBuild build, Set<String> words) {
     return build
-        .withObjects(linked.measured.meter(words::contains), true)
+        .withObjects(linked.measured().meter(words::contains), true)
         .withPartFlags(meterFlags);
   }
 
@@ -463,17 +315,6 @@ final class CppLibrary extends OpenLibrary {
     return markedHeaders.overlay();
   }
 
-  private List<String> linkFlags(List<String> installed) {
-    return Stream.concat(
-            suiteFlags(own.getFirst()).stream().filter("-fopenmp"::equals), installed.stream())
-        .toList();
-  }
-
-  private Set<String> undefined(Set<String> symbols, List<String> installed) throws IOException {
-    return LibraryProgram.undefined(
-        symbols, toolchain, true, linkFlags(installed), context.newFolder());
-  }
-
   @Override
   LibraryVariation variation(List<String> objects) {
     if (variation == null) {
@@ -495,8 +336,8 @@ final class CppLibrary extends OpenLibrary {
     long perThunk = headerMillis() / Math.max(1, api().operations().size());
     return Optional.of(
         new TrialCosts(
-            2 * framework.millis + builds * headerMillis() * 3 / 4,
-            builds * Math.max(perThunk / 2, framework.millis / TESTS_PER_FRAMEWORK)));
+            2 * framework.millis() + builds * headerMillis() * 3 / 4,
+            builds * Math.max(perThunk / 2, framework.millis() / TESTS_PER_FRAMEWORK)));
   }
 
   /** How long another suite of this library would take, without its search. */
@@ -531,7 +372,7 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   LibraryProgram program() {
-    return linked.program;
+    return linked.program();
   }
 
   @Override
@@ -556,53 +397,16 @@ final class CppLibrary extends OpenLibrary {
 
   @Override
   Path engine() throws IOException {
-    return linked.program.engine(linked.suite.systemStubs(), toolchain);
+    return linked.program().engine(linked.suite().systemStubs(), toolchain);
   }
 
   List<SuiteBuild.Part> sources() {
-    return plainSources().stream().map(PlainObjects.Source::part).toList();
+    return plain.parts();
   }
 
   /** The same for the build that the user runs. */
   List<SuiteBuild.Part> deliveredSources() {
     return sources().stream().map(part -> main.map(it -> it.delivered(part)).orElse(part)).toList();
-  }
-
-  private List<PlainObjects.Source> plainSources(List<LateBatch> coming) {
-    List<PlainObjects.Source> sources = new ArrayList<>();
-    for (LateBatch each : coming) {
-      List<String> identity = identity(each.flags(), each.headers());
-      each.sources().stream()
-          .map(it -> new SuiteBuild.Part(pathOf(it), suiteFlags(each.flags())))
-          .forEach(it -> sources.add(new PlainObjects.Source(it, identity)));
-    }
-    return sources;
-  }
-
-  /** A new header may hide one that a stored object has read, so their paths are compared. */
-  private List<String> identity(ClangFlags flags, Set<Path> headers) {
-    return List.of(context.tests().toString(), flags.toolchain().identity(), headers.toString());
-  }
-
-  private List<PlainObjects.Source> plainSources() {
-    List<PlainObjects.Source> sources = new ArrayList<>();
-    for (LibraryFile each : files) {
-      List<String> flags = new ArrayList<>(suiteFlags(each));
-      Optional<TestedMain> ownMain = main.filter(it -> it.file().source().equals(each.source()));
-      if (each.hasMain()) {
-        flags.addAll(ownMain.map(TestedMain::flags).orElse(List.of(OtherFile.RENAMES_MAIN)));
-      }
-      List<String> identity =
-          each.measured().isEmpty() || ownMain.isPresent()
-              ? List.of()
-              : identity(each.flags(), each.headers());
-      each.sources()
-          .forEach(
-              it ->
-                  sources.add(
-                      new PlainObjects.Source(new SuiteBuild.Part(pathOf(it), flags), identity)));
-    }
-    return sources;
   }
 
   @Override
@@ -621,7 +425,7 @@ final class CppLibrary extends OpenLibrary {
             file,
             Stream.concat(flagsOfSuite().stream(), more.stream()).toList(),
             sources,
-            Stream.concat(libraries.stream(), linkFlags(linked.installed).stream()).toList(),
+            Stream.concat(libraries.stream(), linked.program().libraries().stream()).toList(),
             false)
         .with(toolchain);
   }
@@ -631,13 +435,13 @@ final class CppLibrary extends OpenLibrary {
     return new Draft(
         new SuiteText(
             Map.of(
-                linked.suite.fileName(),
-                LibraryCalls.asBytes(linked.suite.text(api().cpp().orElseThrow(), sheet)))),
+                linked.suite().fileName(),
+                LibraryCalls.asBytes(linked.suite().text(api().cpp().orElseThrow(), sheet)))),
         build(
-            linked.suite.fileName(),
-            linked.suite.catchStyle().map(CatchStyle::flag).stream().toList(),
+            linked.suite().fileName(),
+            linked.suite().catchStyle().map(CatchStyle::flag).stream().toList(),
             deliveredSources(),
-            linked.suite.libraries()),
+            linked.suite().libraries()),
         main.map(TestedMain::header).stream().toList());
   }
 
@@ -647,20 +451,20 @@ final class CppLibrary extends OpenLibrary {
             unit,
             isInternal(),
             Optional.empty(),
-            linked.suite.includes(),
-            linked.suite.project(),
-            linked.suite.missing(),
-            linked.suite.systemStubs())
+            linked.suite().includes(),
+            linked.suite().project(),
+            linked.suite().missing(),
+            linked.suite().systemStubs())
         .text(api().cpp().orElseThrow(), sheet);
   }
 
   @Override
   SuiteCompiler plainCompiler() {
     List<String> libraries =
-        Stream.concat(Stream.of("-pthread"), linked.suite.systemStubs().linkFlags().stream())
+        Stream.concat(Stream.of("-pthread"), linked.suite().systemStubs().linkFlags().stream())
             .toList();
     return compiler(
-        build(linked.suite.fileName(), List.of(projectFlag()), sources(), libraries),
+        build(linked.suite().fileName(), List.of(projectFlag()), sources(), libraries),
         context.tests());
   }
 
