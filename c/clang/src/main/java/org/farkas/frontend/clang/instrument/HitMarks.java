@@ -146,17 +146,22 @@ public final class HitMarks {
     return switch (site) {
       case Site.Operand _ -> Stream.empty();
       case Site.Decision(int id, int _, int _) when decisionSlots[id] == NO_SLOT -> Stream.empty();
-      case Site.Decision(int id, int start, int end) ->
-          Stream.of(
-              new Site.Text(
-                  start,
-                  end,
-                  "({ unsigned __farkas_row%1$d = 0; __farkas_truth __farkas_outcome%1$d = ("
-                      .formatted(id),
-                  "); __farkas_now(__farkas_hit(%2$d + __farkas_row%1$d)); __farkas_outcome%1$d; })"
-                      .formatted(id, decisionSlots[id])));
+      case Site.Decision(int id, int start, int end) -> Stream.of(markedDecision(id, start, end));
       default -> Stream.of(site);
     };
+  }
+
+  /**
+   * The outcome has no variable. C++11 would need a constant one, whose initialiser the compiler
+   * evaluates without the marks if an argument of a template decides it.
+   */
+  private Site markedDecision(int id, int start, int end) {
+    String hit = "__farkas_now(__farkas_hit(%d + __farkas_row%d))".formatted(decisionSlots[id], id);
+    return new Site.Text(
+        start,
+        end,
+        "({ unsigned __farkas_row%d = 0; (".formatted(id),
+        ") ? (%1$s, (__farkas_truth)1) : (%1$s, (__farkas_truth)0); })".formatted(hit));
   }
 
   /** Defines what {@code __farkas_condition} does for each value of each condition. */

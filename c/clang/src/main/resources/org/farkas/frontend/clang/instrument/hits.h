@@ -2,7 +2,7 @@
 #ifdef __cplusplus
 typedef bool __farkas_flag;
 #define _Bool bool
-#define __farkas_truth const bool
+#define __farkas_truth bool
 #define __farkas_now(mark) (__builtin_is_constant_evaluated() ? 0 : (mark))
 extern "C"
 #else

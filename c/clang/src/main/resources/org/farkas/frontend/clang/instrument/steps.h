@@ -2,7 +2,7 @@
 #ifdef __cplusplus
 extern "C" void __farkas_step(unsigned) noexcept;
 #define _Bool bool
-#define __farkas_truth const bool
+#define __farkas_truth bool
 #define __farkas_now(mark) (__builtin_is_constant_evaluated() ? 0 : (mark))
 #else
 extern void __farkas_step(unsigned);
