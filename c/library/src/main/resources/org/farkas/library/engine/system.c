@@ -224,6 +224,9 @@ static long call_on_file(long number, long *arguments) {
   if (result == -ENOENT && path && kind & ONLY_LOOKS && !(flags & O_CREAT)) {
     learn_path(path);
   }
+  if (result == -EAGAIN && number != SYS_flock && number != SYS_fcntl) {
+    discard(LOST_BY_SYSTEM_CALL, "waits");
+  }
   if (result < 0) {
     return result;
   }
@@ -239,6 +242,16 @@ static long call_on_file(long number, long *arguments) {
   int duplicates =
       number == SYS_fcntl && (arguments[1] == F_DUPFD || arguments[1] == F_DUPFD_CLOEXEC);
   return kind & GIVES_DESCRIPTOR || duplicates ? adopt_descriptor(result) : result;
+}
+
+/* No call on the pipe blocks. One that would have to wait ends the run. */
+static long make_pipe(int *given, long flags) {
+  int ends[2];
+  long result = SYSTEM_CALL(pipe2, (long)ends, flags | O_NONBLOCK);
+  for (int i = 0; i < COUNT(ends) && result == 0; i++) {
+    given[i] = adopt_descriptor(ends[i]);
+  }
+  return result;
 }
 
 EXPORTED long farkas_watch_call(long number, long *arguments) {
@@ -257,6 +270,9 @@ EXPORTED long farkas_watch_call(long number, long *arguments) {
     case SYS_dup2:
     case SYS_dup3:
       return redirect_stream(arguments[0], arguments[1]);
+    case SYS_pipe:
+    case SYS_pipe2:
+      return make_pipe((int *)arguments[0], number == SYS_pipe2 ? arguments[1] : 0);
     case SYS_mmap:
       return map_memory(arguments);
     case SYS_munmap:

@@ -46,7 +46,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PublicDeclarations {
   private static final int MAX_INSTANCES = 4;
-  private static final String INTERNAL = "(?i)_*(details?|internals?|impl|priv(ate)?|std)_*";
+  private static final String INTERNAL =
+      "(?i)_*(details?|internals?|impl|priv(ate)?|std)_*|details?_\\w+|\\w+_(details?|internal)";
 
   /** The headers that define a function which only one file may have. */
   final Set<Path> definers = new HashSet<>();

@@ -30,6 +30,7 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
   private static final String STREAM = "std::(i|o|io|istring|ostring|string)stream";
   private static final String OTHER =
       "std::(initializer_list|array|pair|tuple|complex|optional|expected|span|variant|function|chrono::(duration|time_point))";
+  private static final String PATH = "std::filesystem::(__cxx11::)?path";
   private static final String ORDERING = "std::(strong|weak|partial)_ordering";
   private static final String ORDERING_TEXT =
       "std::string($0 < 0 ? \"less\" : $0 > 0 ? \"greater\" : $0 == 0 ? \"equal\" : \"unordered\")";
@@ -40,7 +41,7 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
 
   static boolean isKnown(CXType type) {
     return CppTypes.text(type).isPresent()
-        || ValueReader.spelled(type).matches(STREAM + "|" + ORDERING)
+        || ValueReader.spelled(type).matches(String.join("|", STREAM, ORDERING, PATH))
         || CppTypes.isOwner(type)
         || CppTypes.template(type).matches(String.join("|", SEQUENCE, SET, CppTypes.MAP, OTHER));
   }
@@ -54,6 +55,12 @@ record StandardTypes(ValueReader values, List<Call> calls, Map<String, CppInterf
       return;
     } else if (name.matches(ORDERING)) {
       define(name, ORDERING_TEXT, List.of());
+      return;
+    } else if (name.matches(PATH)) {
+      define(name, "$0.string()", List.of());
+      // The search learns of no set-up call that its text names a file.
+      Value made = values.object("", name, Passing.CONSTRUCTION, false);
+      calls.add(Call.helper(name, Plain.BRACES, made, ValueReader.text("path")));
       return;
     }
     String text =

@@ -124,7 +124,7 @@ final class ArrivingFiles implements AutoCloseable {
               numbered.isPresent()
                   ? numbered.get()
                   : compiler.number(compiler.read(batch), slots)) {
-            compiler.compile(each).ifPresent(files::add);
+            files.addAll(compiler.compile(each, slots));
           }
           return files;
         });

@@ -56,17 +56,17 @@ final class LibraryCompiler {
               requireTime();
               return read(it);
             });
-    List<Numbered> numbered =
-        number(read.stream().flatMap(List::stream).toList(), new SlotRanges(firstSlot));
+    SlotRanges slots = new SlotRanges(firstSlot);
+    List<Numbered> numbered = number(read.stream().flatMap(List::stream).toList(), slots);
     return context
         .map(
             numbered,
             it -> {
               requireTime();
-              return compile(it);
+              return compile(it, slots);
             })
         .stream()
-        .flatMap(Optional::stream)
+        .flatMap(List::stream)
         .toList();
   }
 
@@ -81,14 +81,24 @@ final class LibraryCompiler {
     return texts.stream().map(it -> new Numbered(it, it.text.map(slots::take))).toList();
   }
 
-  /** Empty if it does not compile. */
-  Optional<LibraryFile> compile(Numbered text) throws IOException {
+  /** Some errors show only when code is generated. Then the parts of a batch get new slots. */
+  List<LibraryFile> compile(Numbered text, SlotRanges slots) throws IOException {
+    List<ModuleSource> batch = text.read.batch;
     try {
-      return Optional.of(compile(text.read, text.marks));
+      return List.of(compile(text.read, text.marks));
     } catch (DiagnosticException e) {
-      leaveOut(text.read.batch, e);
-      return Optional.empty();
+      if (batch.size() == 1 || context.whole().cancelled()) {
+        leaveOut(batch, e);
+        return List.of();
+      }
     }
+    List<LibraryFile> files = new ArrayList<>();
+    for (List<ModuleSource> half : FileBatches.halves(batch)) {
+      for (Numbered each : number(read(half), slots)) {
+        files.addAll(compile(each, slots));
+      }
+    }
+    return files;
   }
 
   private LibraryFile compile(Read read, Optional<LibraryObject.Marked> marks) throws IOException {
