@@ -175,6 +175,11 @@ public final class VariedTrial {
     return ofBuild.isEmpty() && askingParts.isEmpty();
   }
 
+  /** Whether a test may ask for a value that is varied at run time, so that paths are compared. */
+  public boolean mayTrace() {
+    return !askingParts.isEmpty();
+  }
+
   /** The influences in which the shifted build differs from the usual one. */
   public Set<Influence> ofBuild() {
     return Set.copyOf(ofBuild);

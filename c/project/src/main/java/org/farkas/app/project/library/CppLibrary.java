@@ -325,14 +325,14 @@ final class CppLibrary extends OpenLibrary {
 
   /**
    * The suite compiles the framework and the headers, but uses only some templates. A varied trial
-   * builds the tests a second time.
+   * builds the tests again.
    */
   @Override
   Optional<TrialCosts> trialCosts() {
     if (!context.hasDeadline() || !isComplete()) {
       return Optional.empty();
     }
-    int builds = variation(unchangedObjects()).needsBuild() ? 2 : 1;
+    int builds = 1 + variation(unchangedObjects()).builds();
     long perThunk = headerMillis() / Math.max(1, api().operations().size());
     return Optional.of(
         new TrialCosts(

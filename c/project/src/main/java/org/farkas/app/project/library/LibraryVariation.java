@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Takes from the new tests of a library what depends on the machine, the day or line numbers. */
 @NullMarked
 final class LibraryVariation {
+  private static final int TRACED_BUILDS = 3;
+
   private final OpenLibrary library;
   private final List<String> plainObjects;
 
@@ -43,9 +45,12 @@ final class LibraryVariation {
     return trial;
   }
 
-  /** Whether new tests need a further build, because something can vary. */
-  boolean needsBuild() {
-    return !trial().isNeedless();
+  /**
+   * How many further builds new tests may need. If their paths can vary, a traced build follows the
+   * varied one, and the tests that lose a row run again.
+   */
+  int builds() {
+    return trial().mayTrace() ? TRACED_BUILDS : trial().isNeedless() ? 0 : 1;
   }
 
   /** A row whose text varies is not compared. The user is told of those whose paths vary. */
