@@ -19,6 +19,7 @@ import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles the sources of a library as the build of its suite does. It leaves one processor to the
@@ -33,18 +34,26 @@ public final class PlainObjects implements AutoCloseable {
   private final Queue<Source> waiting;
   private final Map<SuiteBuild.Part, String> objects = new ConcurrentHashMap<>();
   private final List<Background<Boolean>> workers;
+  private final List<SuiteBuild.Part> sharing;
+  private @Nullable Map<SuiteBuild.Part, PrecompiledHeader> headers;
 
   /**
    * One file.
    *
    * @param identity what its object depends on, beside the command and the files that it reads;
    *     empty if later runs are not to reuse it
+   * @param sharesHeaders whether the standard headers may be precompiled for it
    */
-  public record Source(SuiteBuild.Part part, List<String> identity) {}
+  public record Source(SuiteBuild.Part part, List<String> identity, boolean sharesHeaders) {
+    public Source(SuiteBuild.Part part, List<String> identity) {
+      this(part, identity, false);
+    }
+  }
 
   public PlainObjects(SuiteCompiler compiler, List<Source> sources, int processors) {
     this.compiler = compiler;
     this.waiting = new ConcurrentLinkedQueue<>(sources);
+    this.sharing = sources.stream().filter(Source::sharesHeaders).map(Source::part).toList();
     this.workers =
         IntStream.range(1, processors)
             .mapToObj(_ -> Background.start("plain objects", this::work))
@@ -69,8 +78,8 @@ public final class PlainObjects implements AutoCloseable {
     for (Source next = waiting.poll(); next != null; next = waiting.poll()) {
       try {
         Path object = Files.createTempDirectory(compiler.scratch(), "plain").resolve("plain.o");
-        if (!compile(next, PATTERN, object).succeeded()) {
-          LibraryProgram.require(compile(next, "-w", object), "it does not compile");
+        if (!compile(next, PATTERN, sharedFlags(next, object), object).succeeded()) {
+          LibraryProgram.require(compile(next, "-w", List.of(), object), "it does not compile");
         }
         objects.put(next.part, object.toString());
       } catch (IOException e) {
@@ -80,13 +89,26 @@ public final class PlainObjects implements AutoCloseable {
     return true;
   }
 
-  private ToolRun compile(Source source, String flag, Path object) {
+  /** The cache expects the files of this run beside the object. */
+  private List<String> sharedFlags(Source source, Path object) throws IOException {
+    PrecompiledHeader header = source.sharesHeaders ? headers().get(source.part) : null;
+    return header == null ? List.of() : header.linkedInto(object.resolveSibling("")).flags();
+  }
+
+  private synchronized Map<SuiteBuild.Part, PrecompiledHeader> headers() throws IOException {
+    if (headers == null) {
+      headers = CommonHeaders.of(sharing, compiler);
+    }
+    return headers;
+  }
+
+  private ToolRun compile(Source source, String flag, List<String> shared, Path object) {
     List<String> command = compiler.command(source.part, List.of(flag, "-w", "-c"));
     Function<List<String>, ToolRun> run =
         more -> {
           FrontEndPass.LIBRARY_PLAIN.countFor(compiler.folder().resolve(source.part.source()));
           return SuiteCompiler.run(
-              Stream.of(command, more, List.of("-o", object.toString()))
+              Stream.of(command, shared, more, List.of("-o", object.toString()))
                   .flatMap(List::stream)
                   .toList(),
               compiler.folder(),

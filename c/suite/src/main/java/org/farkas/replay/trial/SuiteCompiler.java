@@ -130,9 +130,26 @@ public record SuiteCompiler(
     }
   }
 
+  /** Precompiles a C++ header with the flags of a part. */
+  public ToolRun precompile(SuiteBuild.Part like, Path header, Path binary) throws IOException {
+    List<String> command = command(List.of(), like);
+    command.addAll(List.of("-w", "-x", "c++-header", header.toString(), "-o", binary.toString()));
+    Files.createDirectories(folder);
+    try (var _ = Activity.COMPILERS.start()) {
+      return ToolRun.run(
+          command,
+          folder,
+          Path.of("/dev/null"),
+          Path.of(binary + ".log"),
+          NativeBuild.CPP_TIMEOUT_MILLIS);
+    }
+  }
+
   /** The messages of the compiler if it refuses some tests; it makes no object. */
-  public String errorsIn(String text) throws IOException {
-    ToolRun run = compile(text, List.of("-w", "-fsyntax-only")).run();
+  public String errorsIn(String text, List<String> more) throws IOException {
+    ToolRun run =
+        compile(text, Stream.concat(more.stream(), Stream.of("-w", "-fsyntax-only")).toList())
+            .run();
     return run.succeeded() ? "" : run.output();
   }
 

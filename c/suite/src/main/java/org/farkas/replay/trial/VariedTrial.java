@@ -55,6 +55,8 @@ public final class VariedTrial {
   /** The positions of the parts that call a function which is varied at run time. */
   private final Set<Integer> askingParts = new HashSet<>();
 
+  private List<String> precompiled = List.of();
+
   /** Which program is built. */
   public enum Build {
     /** It has the shifted sources. */
@@ -109,6 +111,11 @@ public final class VariedTrial {
           .filter(part -> !hasObject(part))
           .forEach(askingParts::add);
     }
+  }
+
+  /** Takes the flags for a precompiled header of the tests, which shifted builds cannot use. */
+  public void precompile(List<String> flags) {
+    precompiled = flags;
   }
 
   private boolean hasObject(int part) {
@@ -244,6 +251,7 @@ public final class VariedTrial {
     SuiteBuild.Part part = used.build().parts().get(position);
     if (position == 0) {
       List<String> flags = new ArrayList<>(List.of("-w"));
+      flags.addAll(shifts ? List.of() : precompiled);
       if (build != Build.SHIFTED) {
         flags.add(TRACING);
       }

@@ -33,6 +33,7 @@ import org.farkas.library.engine.Externals;
 import org.farkas.library.engine.FaultSite;
 import org.farkas.library.engine.LibraryObject;
 import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.engine.PrecompiledHeader;
 import org.farkas.library.engine.ThunkObject;
 import org.farkas.library.text.CppSupport;
 import org.farkas.library.text.InstalledText;
@@ -67,6 +68,7 @@ final class CppLibrary extends OpenLibrary {
   private final MarkedHeaders markedHeaders;
   private final CppFramework framework;
   private final long openingMillis;
+  private final Optional<PrecompiledHeader> includes;
   private CppLinkage linked;
   private @Nullable LibraryVariation variation;
 
@@ -136,6 +138,8 @@ final class CppLibrary extends OpenLibrary {
     try (Background<CppFramework> found =
             Background.start(
                 "framework", () -> CppFramework.of(choices.storedFramework, options, context));
+        Background<Optional<PrecompiledHeader>> precompiled =
+            Background.start("includes", () -> context.run(plain::ofSuite, exposed));
         CppPlainObjects.Running compilers = plain.start()) {
       this.thunks =
           ThunkObject.compile(
@@ -161,7 +165,18 @@ final class CppLibrary extends OpenLibrary {
       late.ifPresent(it -> add(it.take()));
       this.linked = CppLinkage.of(this, thunks.object(), framework.kind());
       compilers.finish();
+      this.includes = precompiled.result();
     }
+  }
+
+  /** Whether it has no committed suite, whose text the user may have changed. */
+  boolean isNew() {
+    return choices.storedFramework.isEmpty();
+  }
+
+  @Override
+  List<String> precompiledIncludes() {
+    return includes.map(PrecompiledHeader::flags).orElse(List.of());
   }
 
   private List<List<ModuleSource>> lateBatches() {

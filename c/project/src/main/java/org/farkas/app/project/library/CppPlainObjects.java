@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import org.farkas.app.ScratchFolder;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.library.engine.PlainObjects;
+import org.farkas.library.engine.PrecompiledHeader;
 import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,11 +33,8 @@ final class CppPlainObjects {
     private final PlainObjects compilers;
 
     private Running(List<PlainObjects.Source> sources) {
-      SuiteBuild build =
-          SuiteBuild.ofCpp(
-              library.unit + ".cpp", library.flagsOfSuite(), parts(), List.of(), false);
       this.folder = ScratchFolder.createIn(library.context.layout().resolve(""));
-      this.compilers = library.compile(build.with(library.toolchain), sources, folder.path());
+      this.compilers = library.compile(build(), sources, folder.path());
     }
 
     /** Waits for the objects of the files that the library has now. */
@@ -58,6 +57,31 @@ final class CppPlainObjects {
   /** Starts on files that have not joined yet. */
   Running start(List<LateBatch> coming) {
     return new Running(sources(coming));
+  }
+
+  /**
+   * Precompiles the includes of a new suite. They stand twice in the header, because the suite
+   * includes them again, which only files with guards allow.
+   */
+  Optional<PrecompiledHeader> ofSuite(CppHeaders exposed) throws IOException {
+    if (!library.isNew() || !exposed.sources().isEmpty()) {
+      return Optional.empty();
+    }
+    SuiteBuild build =
+        SuiteBuild.ofCpp(
+            library.unit + ".cpp", library.flagsOfSuite(), List.of(), List.of(), false);
+    try (ScratchFolder beside = ScratchFolder.createIn(library.context.layout().resolve(""))) {
+      return PrecompiledHeader.of(
+          exposed.preamble(it -> it).repeat(2),
+          build.parts().getFirst(),
+          library.compiler(build.with(library.toolchain), beside.path()));
+    }
+  }
+
+  private SuiteBuild build() {
+    return SuiteBuild.ofCpp(
+            library.unit + ".cpp", library.flagsOfSuite(), parts(), List.of(), false)
+        .with(library.toolchain);
   }
 
   boolean areComplete() {
@@ -103,12 +127,14 @@ final class CppPlainObjects {
           each.measured().isEmpty() || ownMain.isPresent()
               ? List.of()
               : identity(each.flags(), each.headers());
+      // No file of a batch configures a header. A later run finds most objects in the cache.
+      boolean shares = library.isNew() && each.sources().size() > 1;
       each.sources()
           .forEach(
               it ->
                   sources.add(
                       new PlainObjects.Source(
-                          new SuiteBuild.Part(library.pathOf(it), flags), identity)));
+                          new SuiteBuild.Part(library.pathOf(it), flags), identity, shares)));
     }
     return sources;
   }

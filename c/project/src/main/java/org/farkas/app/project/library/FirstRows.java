@@ -116,7 +116,8 @@ final class FirstRows implements EarlyTrial {
 
   private Map<Piece, String> errorsIn(SuiteText suite) throws IOException {
     String text = "#line 1 \"%s\"\n%s".formatted(FILE, suite.texts().get(FILE));
-    return BuildErrors.in(suite, library.plainCompiler().errorsIn(text));
+    return BuildErrors.in(
+        suite, library.plainCompiler().errorsIn(text, library.precompiledIncludes()));
   }
 
   private void warn(Map<Integer, String> faults) {

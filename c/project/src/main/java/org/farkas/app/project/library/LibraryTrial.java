@@ -172,7 +172,8 @@ final class LibraryTrial {
                           .build()
                           .withObjects(
                               Stream.concat(plainObjects.stream(), reporting.stream()).toList(),
-                              false),
+                              false)
+                          .withPartFlags(library.precompiledIncludes()),
                   suite.others())
               .run(
                   context.layout(),

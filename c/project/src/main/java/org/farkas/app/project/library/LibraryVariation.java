@@ -40,6 +40,7 @@ final class LibraryVariation {
               library.printPlain(RowSheet.EMPTY),
               plainObjects,
               library.context.options().cores());
+      trial.precompile(library.precompiledIncludes());
       trial.noteCalls(library.callsOfHeaders());
     }
     return trial;

@@ -187,6 +187,11 @@ abstract sealed class OpenLibrary permits CLibrary, CppLibrary {
     return List.of();
   }
 
+  /** Flags that save the build's compiler the includes of its tests. */
+  List<String> precompiledIncludes() {
+    return List.of();
+  }
+
   /** What a program needs to print its slots, beside an object that calls the library. */
   abstract List<String> meter() throws IOException;
 
