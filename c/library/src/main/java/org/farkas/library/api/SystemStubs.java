@@ -64,6 +64,7 @@ public final class SystemStubs {
     add("new_device", "_ZNSt13random_device7_M_initERKSs");
     add("draw", "_ZNSt13random_device9_M_getvalEv");
     add("zero", "_ZNSt13random_device7_M_finiEv");
+    add("ready", "_ZNSt6thread20hardware_concurrencyEv");
   }
 
   private static final Pattern OF_DATE_OR_CHANCE =

@@ -182,9 +182,9 @@ public final class VariedTrial {
     return ofBuild.isEmpty() && askingParts.isEmpty();
   }
 
-  /** Whether a test may ask for a value that is varied at run time, so that paths are compared. */
-  public boolean mayTrace() {
-    return !askingParts.isEmpty();
+  /** Whether a function gives a value that is varied at run time, so that paths are compared. */
+  public boolean varies(String function) {
+    return variedFunctions.contains(function);
   }
 
   /** The influences in which the shifted build differs from the usual one. */

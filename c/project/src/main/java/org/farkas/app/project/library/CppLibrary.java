@@ -347,7 +347,7 @@ final class CppLibrary extends OpenLibrary {
     if (!context.hasDeadline() || !isComplete()) {
       return Optional.empty();
     }
-    int builds = 1 + variation(unchangedObjects()).builds();
+    int builds = 1 + variation(unchangedObjects()).builds(linked.reachable());
     long perThunk = headerMillis() / Math.max(1, api().operations().size());
     return Optional.of(
         new TrialCosts(

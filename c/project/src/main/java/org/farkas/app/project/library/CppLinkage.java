@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.emit.frameworks.TestFramework;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * The files that a C++ library has so far, as one program.
  *
  * @param measured what the instrumented suite is linked with
+ * @param reachable the externals that run for real
  * @param installed the flags for the shared libraries of this machine that it calls
  */
 @NullMarked
@@ -30,6 +32,7 @@ record CppLinkage(
     LibraryProgram program,
     LibraryProgram measured,
     Set<String> externals,
+    Set<String> reachable,
     List<String> installed,
     LinkedCppSuite suite) {
   static CppLinkage of(CppLibrary library, LibraryObject thunks, Optional<TestFramework> framework)
@@ -74,6 +77,7 @@ record CppLinkage(
         // thunks.
         library.isInternal() ? program.without(thunks, context.newFolder()) : program,
         externals,
+        externals.stream().filter(it -> !replacements.containsKey(it)).collect(Collectors.toSet()),
         installed,
         new LinkedCppSuite(
             library.unit,

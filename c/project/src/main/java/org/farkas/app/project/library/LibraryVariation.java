@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -49,9 +50,13 @@ final class LibraryVariation {
   /**
    * How many further builds new tests may need. If their paths can vary, a traced build follows the
    * varied one, and the tests that lose a row run again.
+   *
+   * @param reachable the functions of the system that a test may call for real
    */
-  int builds() {
-    return trial().mayTrace() ? TRACED_BUILDS : trial().isNeedless() ? 0 : 1;
+  int builds(Set<String> reachable) {
+    return reachable.stream().anyMatch(trial()::varies)
+        ? TRACED_BUILDS
+        : trial().isNeedless() ? 0 : 1;
   }
 
   /** A row whose text varies is not compared. The user is told of those whose paths vary. */
