@@ -153,9 +153,7 @@ record HelperCalls(
             .getFirst()
             .equals(values.object(Call.RECEIVER, owner, Passing.REFERENCE, true))
         || type.matches("(?i)[^<]*(hash|unordered).*")
-        || members.functions(owner).stream()
-            .map(Cursors::name)
-            .anyMatch(it -> it.matches("at|operator\\[]"))) {
+        || members.functions(owner).stream().anyMatch(this::isIndexedGetter)) {
       return;
     }
     members
@@ -173,6 +171,13 @@ record HelperCalls(
                         it,
                         false,
                         false)));
+  }
+
+  /** A getter that takes a key cannot walk a map. */
+  private boolean isIndexedGetter(CXCursor method) {
+    return Cursors.name(method).matches("at|operator\\[]")
+        && CppTypes.parameters(method).stream()
+            .allMatch(it -> values.number(CppTypes.referred(it)).isPresent());
   }
 
   private boolean isKindOf(String type, String base) {

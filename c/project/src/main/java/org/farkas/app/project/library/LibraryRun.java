@@ -182,6 +182,9 @@ final class LibraryRun {
                         .record(newTests(), covered(), it.calls())),
         task -> optional(task, credit));
     slots.keySet().forEach(into::pass);
+    if (!slots.isEmpty()) {
+      library.own.forEach(file -> file.sources().forEach(it -> credit.sources().add(it.file())));
+    }
     changes.stream()
         .filter(ModuleReport.Change::compared)
         .forEach(it -> into.fail(it.test(), it.difference()));

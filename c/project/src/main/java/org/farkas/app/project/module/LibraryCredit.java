@@ -2,6 +2,7 @@ package org.farkas.app.project.module;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.farkas.job.existing.Measurement;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param calls the states that their tests reach near open targets
  * @param unseen the functions whose effects their new tests cannot check
+ * @param sources the files that a suite with passing tests is built from, named from the root
  */
 @NullMarked
 public record LibraryCredit(
@@ -22,7 +24,8 @@ public record LibraryCredit(
     List<ModuleReport.RankedFinding> findings,
     RecordedCalls calls,
     List<String> unseen,
-    LibraryKills kills) {
+    LibraryKills kills,
+    Set<Path> sources) {
   /** One to which the libraries of a project add. */
   public static LibraryCredit empty(Path root) {
     return new LibraryCredit(
@@ -30,7 +33,8 @@ public record LibraryCredit(
         new ArrayList<>(),
         new RecordedCalls(),
         new ArrayList<>(),
-        LibraryKills.empty());
+        LibraryKills.empty(),
+        new HashSet<>());
   }
 
   /** The part that an executor needs for one module. */
@@ -42,7 +46,8 @@ public record LibraryCredit(
       LibraryKills kills) {
     public LibraryCredit at(Path root) {
       LibraryCredit credit =
-          new LibraryCredit(new Measurement(root), findings, new RecordedCalls(), unseen, kills);
+          new LibraryCredit(
+              new Measurement(root), findings, new RecordedCalls(), unseen, kills, Set.of());
       coverage.addTo(credit.coverage);
       calls.forEach(it -> it.calls().forEach(call -> credit.calls.add(it.function(), call)));
       return credit;

@@ -331,9 +331,13 @@ public final class OpenModule implements ModuleCode {
         || !suite().otherInputsOf(function).isEmpty();
   }
 
-  /** Whether existing tests leave anything for its suite to cover. */
+  /**
+   * Whether existing tests leave anything for its suite to cover. A file of a library suite needs
+   * none, because {@code generate} may have had no time for direct tests, or found none.
+   */
   boolean needsSuite() {
-    return !isEmpty(ledger(Set.copyOf(functions)));
+    return options.library().filter(it -> it.sources().contains(source.file())).isEmpty()
+        && !isEmpty(ledger(Set.copyOf(functions)));
   }
 
   private static boolean isEmpty(Ledger ledger) {
