@@ -134,6 +134,7 @@ class OneOwnerTest {
   void onlyOwnedFilesDeletesOutsideTemporaryFoldersAndCaches() {
     List<String> inTemporaryFolders =
         List.of(
+            "BuildInfluences",
             "Campaign",
             "CatchStyle",
             "ClangDriver",
