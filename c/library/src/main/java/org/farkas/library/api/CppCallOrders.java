@@ -179,6 +179,6 @@ public final class CppCallOrders {
                   : Double.doubleToLongBits(number);
       digits.append(HexFormat.of().toHexDigits(Long.reverseBytes(bits)), 0, 2 * width);
     }
-    return Optional.of(new ScenarioValue.Bytes(digits.toString(), list.size() * width));
+    return Optional.of(new ScenarioValue.Bytes(digits.toString(), (long) list.size() * width));
   }
 }
